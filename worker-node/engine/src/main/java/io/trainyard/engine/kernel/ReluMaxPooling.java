@@ -9,8 +9,6 @@ import org.deeplearning4j.nn.workspace.ArrayType;
 import org.deeplearning4j.nn.workspace.LayerWorkspaceMgr;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.common.primitives.Pair;
-import org.nd4j.linalg.activations.IActivation;
-import org.nd4j.linalg.activations.impl.ActivationReLU;
 import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
@@ -23,7 +21,6 @@ public final class ReluMaxPooling extends SubsamplingLayer implements Releasable
   private static final long serialVersionUID = 1L;
   private static final int[] SIZE = {2, 2};
 
-  private final transient IActivation relu = new ActivationReLU();
   private transient @Nullable ReluPoolingPass pass;
 
   /**
@@ -42,9 +39,6 @@ public final class ReluMaxPooling extends SubsamplingLayer implements Releasable
 
   @Override
   public INDArray activate(boolean training, LayerWorkspaceMgr workspaceMgr) {
-    if (!training) {
-      return relu.getActivation(super.activate(false, workspaceMgr), false);
-    }
     if (pass == null || !pass.fits(input)) {
       // First, so that the memory of both is never needed at the same time.
       release();
