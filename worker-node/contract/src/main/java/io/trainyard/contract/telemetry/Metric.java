@@ -3,6 +3,7 @@ package io.trainyard.contract.telemetry;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.run.RunWorkers;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public sealed interface Metric {
    * @param accuracy share of the items of a recent batch that the network classified correctly
    *     before it learned them; null from an older worker
    * @param load what the worker uses; null from an older worker
+   * @param contributions what each of several workers contributes; null except about once a second
    */
   record Iteration(
       String runId,
@@ -60,8 +62,43 @@ public sealed interface Metric {
       Instant at,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer workers,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double accuracy,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerLoad load)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerLoad load,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunWorkers contributions)
       implements Metric {
+
+    /** A metric without contributions. */
+    public Iteration(
+        String runId,
+        int attempt,
+        long sequence,
+        String workerId,
+        int epoch,
+        int epochs,
+        long iteration,
+        long totalIterations,
+        double loss,
+        double imagesPerSecond,
+        Instant at,
+        @Nullable Integer workers,
+        @Nullable Double accuracy,
+        @Nullable WorkerLoad load) {
+      this(
+          runId,
+          attempt,
+          sequence,
+          workerId,
+          epoch,
+          epochs,
+          iteration,
+          totalIterations,
+          loss,
+          imagesPerSecond,
+          at,
+          workers,
+          accuracy,
+          load,
+          null);
+    }
 
     /** A metric without accuracy and load. */
     public Iteration(
@@ -138,7 +175,8 @@ public sealed interface Metric {
           at,
           workers,
           accuracy,
-          load);
+          load,
+          contributions);
     }
   }
 

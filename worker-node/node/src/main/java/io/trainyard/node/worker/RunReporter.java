@@ -37,6 +37,7 @@ final class RunReporter {
   private long metricSequence;
   private long lastPoint = Long.MIN_VALUE;
   private @Nullable RunWorkers workers;
+  private @Nullable RunWorkers unsentWorkers;
   private @Nullable CodedReason workerLimit;
   private volatile RunProgress progress;
   private volatile @Nullable Double accuracy;
@@ -124,9 +125,10 @@ final class RunReporter {
     enterPhase(progress.phase());
   }
 
-  /** What each worker contributes; the next progress contains it. */
+  /** What each worker contributes; the next progress and the next metric contain it. */
   void workersMeasured(RunWorkers measured) {
     workers = measured.count() == 1 ? null : measured;
+    unsentWorkers = workers;
   }
 
   /** Sends a metric at most every 50 ms, and for the last iteration. */
@@ -159,7 +161,9 @@ final class RunReporter {
               clock.instant(),
               measured == null ? null : measured.count(),
               rounded(report.accuracy()),
-              load.measure(now)));
+              load.measure(now),
+              unsentWorkers));
+      unsentWorkers = null;
     }
   }
 

@@ -2,6 +2,8 @@ package io.trainyard.node.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.run.RunScenario;
@@ -58,6 +60,22 @@ class RunReporterTest {
     report(100, 0.5);
 
     assertThat(metrics).extracting(Metric.Iteration::iteration).containsExactly(1L, 3L, 100L);
+  }
+
+  @Test
+  void theNextMetricHasNewContributionsOfTheWorkers() {
+    RunWorkers two = new RunWorkers(2, 0.06, List.of(new WorkerSpeed("worker-1", 900)));
+    report(1, 0.5);
+    reporter.workersMeasured(two);
+    for (int iteration = 2; iteration <= 4; iteration++) {
+      report(iteration, 0.5);
+      nanos += Duration.ofMillis(50).toNanos();
+    }
+
+    assertThat(metrics).extracting(Metric.Iteration::workers).containsExactly(null, 2, 2);
+    assertThat(metrics)
+        .extracting(Metric.Iteration::contributions)
+        .containsExactly(null, two, null);
   }
 
   private void report(long iteration, double accuracy) {

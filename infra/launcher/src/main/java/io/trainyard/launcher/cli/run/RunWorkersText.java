@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Describes the workers that learn a run together. */
-final class RunWorkersText {
+public final class RunWorkersText {
   private RunWorkersText() {}
 
   /** The number of workers that have learned a run, with its changes. */
@@ -30,6 +30,15 @@ final class RunWorkersText {
         ? "more can learn only networks of up to %s parameters"
             .formatted(QuantityFormat.count(RunWorkers.MOST_PARAMETERS))
         : "more can learn only datasets that fit into the memory of a worker";
+  }
+
+  /** Short enough for a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
+  public static String brief(RunWorkers workers) {
+    String speeds =
+        workers.speeds().stream()
+            .map(speed -> QuantityFormat.count(Math.round(speed.imagesPerSecond())))
+            .collect(Collectors.joining(" + "));
+    return speeds + ", " + Math.round(100 * workers.exchangeShare()) + " % exchanging";
   }
 
   static String of(RunWorkers workers) {

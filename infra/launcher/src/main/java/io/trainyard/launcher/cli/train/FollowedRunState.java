@@ -4,9 +4,12 @@ import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.launcher.cli.run.RunWorkersText;
 import io.trainyard.launcher.cli.text.QuantityFormat;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch 0 before the first iteration, like {@code iteration}
  * @param loss of a recent batch
  * @param validationAccuracy of the last complete epoch, 0 to 1
- * @param workers number of workers that learn the run together
+ * @param workers those that learn the run together; null if it is one
  */
 record FollowedRunState(
     int batchSize,
@@ -32,7 +35,7 @@ record FollowedRunState(
     @Nullable Double loss,
     @Nullable Double validationAccuracy,
     double imagesPerSecond,
-    int workers) {
+    @Nullable RunWorkers workers) {
 
   /** The state before the first event; the live stream replays all events of the run. */
   static FollowedRunState of(RunView run) {
@@ -48,7 +51,7 @@ record FollowedRunState(
         null,
         null,
         0,
-        1);
+        null);
   }
 
   FollowedRunState after(StreamEvent event) {
@@ -67,7 +70,14 @@ record FollowedRunState(
   /** The speed, with the number of workers if there are several. */
   String speed() {
     return QuantityFormat.rate(imagesPerSecond)
-        + (workers == 1 ? "" : " on " + workers + " workers");
+        + (workers == null ? "" : " on " + workers.count() + " workers");
+  }
+
+  /** What each of several workers contributes, and the time that goes into exchanging. */
+  Optional<String> contributions() {
+    return Optional.ofNullable(workers)
+        .filter(known -> !known.speeds().isEmpty())
+        .map(RunWorkersText::brief);
   }
 
   /** Remaining training time at the current speed; empty while the speed is unknown. */
@@ -105,7 +115,7 @@ record FollowedRunState(
     return number == attempt
         ? this
         : new FollowedRunState(
-            batchSize, state, reason, number, 0, epochs, 0, totalIterations, null, null, 0, 1);
+            batchSize, state, reason, number, 0, epochs, 0, totalIterations, null, null, 0, null);
   }
 
   private FollowedRunState at(Metric.Iteration point) {
@@ -121,7 +131,18 @@ record FollowedRunState(
         point.loss(),
         validationAccuracy,
         smoothed(point.imagesPerSecond()),
-        Objects.requireNonNullElse(point.workers(), 1));
+        workersAt(point));
+  }
+
+  /** Only some metrics have the contributions. */
+  private @Nullable RunWorkers workersAt(Metric.Iteration point) {
+    Integer count = point.workers();
+    if (count == null || point.contributions() != null) {
+      return point.contributions();
+    }
+    return workers != null && workers.count() == count
+        ? workers
+        : new RunWorkers(count, 0, List.of());
   }
 
   private FollowedRunState at(Metric.Epoch point) {

@@ -33,6 +33,7 @@ final class ProgressBarLine {
     }
     if (run.imagesPerSecond() > 0) {
       details.add(run.speed());
+      run.contributions().ifPresent(text -> details.add("(" + text + ")"));
     }
     return details;
   }

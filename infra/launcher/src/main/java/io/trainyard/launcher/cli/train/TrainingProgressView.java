@@ -78,7 +78,7 @@ interface TrainingProgressView {
                   now.epochs(),
                   (int) Math.floor(now.share() * 100),
                   QuantityFormat.loss(loss),
-                  now.speed(),
+                  now.speed() + now.contributions().map(text -> " (" + text + ")").orElse(""),
                   left));
     }
 

@@ -68,6 +68,7 @@ final class TrainingTextView implements TrainingView {
     } else if (event instanceof StreamEvent.Point point) {
       if (point.metric() instanceof Metric.Epoch epoch) {
         epoch(epoch);
+        now.contributions().ifPresent(text -> line("  items/s of each worker: " + text));
       }
       progress.show(now);
     } else if (event instanceof StreamEvent.Log log && SHOWN_LEVELS.contains(log.line().level())) {

@@ -2,7 +2,14 @@ package io.trainyard.launcher.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.WorkerSpeed;
+import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.launcher.cli.ExampleRuns;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ProgressBarLineTest {
@@ -18,6 +25,25 @@ class ProgressBarLineTest {
         .isEqualTo(
             "epoch 1/2 [##############..............]  50 %  loss 0.2500  ETA 0:11"
                 + "  validation 97.12 %  5,230 items/s");
+  }
+
+  @Test
+  void showsWhatEachWorkerContributesUntilTheirNumberChanges() {
+    List<WorkerSpeed> speeds = List.of(new WorkerSpeed("a", 2700), new WorkerSpeed("b", 2530));
+    FollowedRunState two = HALF.after(withWorkers(2, new RunWorkers(2, 0.061, speeds)));
+
+    assertThat(ProgressBarLine.of(two.after(withWorkers(2, null)), 160, false))
+        .endsWith("5,230 items/s on 2 workers  (2,700 + 2,530, 6 % exchanging)");
+    assertThat(ProgressBarLine.of(two.after(withWorkers(3, null)), 160, false))
+        .endsWith("5,230 items/s on 3 workers");
+    assertThat(ProgressBarLine.of(two.after(withWorkers(null, null)), 160, false))
+        .endsWith("5,230 items/s");
+  }
+
+  private static StreamEvent withWorkers(@Nullable Integer count, @Nullable RunWorkers workers) {
+    return new StreamEvent.Point(
+        new Metric.Iteration(
+            "r", 1, 4, "a", 1, 2, 430, 860, 0.25, 5230, Instant.EPOCH, count, null, null, workers));
   }
 
   @Test
