@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Lets Trainyard and PyTorch take turns in training the same networks on the same images. Prints
@@ -76,11 +77,11 @@ final class PeerBenchmark {
       this.export = export;
     }
 
-    /** One worker and then all, each followed by PyTorch. */
+    /** More and more workers, each followed by PyTorch. */
     List<Comparison> take() throws InterruptedException {
       List<Comparison> comparisons = new ArrayList<>();
       double oneWorker = 0;
-      for (int count : workers > 1 ? List.of(1, workers) : List.of(1)) {
+      for (int count : workerCounts(workers)) {
         session.notice("Training %s with Trainyard, workers: %d ...".formatted(name, count));
         session.reader().awaitFreeWorkers(workers);
         try (BenchRun benchRun = submit(count)) {
@@ -117,6 +118,12 @@ final class PeerBenchmark {
       peerVersion = peerRun.version();
       return peerRun;
     }
+  }
+
+  /** 1, 2, 4 and so on, and last all. */
+  static List<Integer> workerCounts(int workers) {
+    Stream<Integer> fewer = Stream.iterate(1, count -> count < workers, count -> 2 * count);
+    return Stream.concat(fewer, Stream.of(Math.max(1, workers))).toList();
   }
 
   private static ClusterTraining training(RunView run, double imagesPerSecond) {

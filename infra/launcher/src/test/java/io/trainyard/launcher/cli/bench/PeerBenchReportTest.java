@@ -30,6 +30,13 @@ class PeerBenchReportTest {
   }
 
   @Test
+  void theNumberOfWorkersDoublesUntilAllTakePart() {
+    assertThat(PeerBenchmark.workerCounts(1)).containsExactly(1);
+    assertThat(PeerBenchmark.workerCounts(2)).containsExactly(1, 2);
+    assertThat(PeerBenchmark.workerCounts(6)).containsExactly(1, 2, 4, 6);
+  }
+
+  @Test
   void jsonHasAnObjectForEachModelAndNumberOfWorkers() throws IOException {
     JsonNode models = Json.tree(Json.text(REPORT).getBytes(UTF_8)).get("models");
 
