@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The full local cluster that all fault tests share and break, with clients that observe it. */
-final class FaultTestCluster {
+final class FaultTestCluster implements ObservedCluster {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private static final String FEW_DIGITS = "few-digits";
@@ -125,7 +125,8 @@ final class FaultTestCluster {
         CassandraSession.open(settings, TIMEOUT, new SimpleMeterRegistry()));
   }
 
-  String token() {
+  @Override
+  public String token() {
     try {
       return Files.readString(cluster.home().resolve("token")).strip();
     } catch (IOException e) {
@@ -143,11 +144,13 @@ final class FaultTestCluster {
     observers = connect();
   }
 
-  TestCluster cluster() {
+  @Override
+  public TestCluster cluster() {
     return cluster;
   }
 
-  ClusterProcesses processes() {
+  @Override
+  public ClusterProcesses processes() {
     return clusterProcesses;
   }
 
@@ -156,7 +159,8 @@ final class FaultTestCluster {
     return baseLine;
   }
 
-  TrainyardClient client() {
+  @Override
+  public TrainyardClient client() {
     return observers.client();
   }
 

@@ -10,9 +10,12 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.launcher.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,12 +42,18 @@ class HelperLossIT {
       new TaskRequest(
           SmallDigitsDataset.NAME, 12, 48, 0.001, 7L, WORKERS, null, null, null, Map.of());
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration FREEZE = Duration.ofSeconds(10);
 
   private static TestCluster cluster;
   private static ClusterProcesses processes;
   private static TrainyardClient client;
   private static String undisturbedModel;
+  private static ObservedCluster observed;
+
+  private record Observed(
+      TestCluster cluster, ClusterProcesses processes, TrainyardClient client, String token)
+      implements ObservedCluster {}
 
   @BeforeAll
   static void trainWithoutFaults() throws IOException {
@@ -52,6 +62,7 @@ class HelperLossIT {
     URI master = URI.create(cluster.services("master").get(0));
     String token = TrainyardHome.open(cluster.home()).token().secret();
     client = new TrainyardClient(ClientConfig.of(List.of(master), token));
+    observed = new Observed(cluster, processes, client, token);
     client
         .datasets()
         .add(SmallDigitsDataset.in(cluster.home().resolve("digits")), (sent, of) -> {});
@@ -150,14 +161,96 @@ class HelperLossIT {
     assertSameModel(run, 1);
   }
 
-  @Test
-  void slowHelperDoesNotChangeTheModel() {
+  @ParameterizedTest
+  @ValueSource(strings = {"helper", "owner", "master-1", "kafka-1", "redis"})
+  void slowProcessDoesNotChangeTheModel(String role) {
     String run = startRun();
+    String service =
+        switch (role) {
+          case "helper" -> helperOf(run);
+          case "owner" -> Objects.requireNonNull(client.runs().find(run).worker());
+          default -> role;
+        };
 
-    try (SlowedProcess slow = new SlowedProcess(processes, helperOf(run))) {
+    try (SlowedProcess slow = new SlowedProcess(processes, service)) {
       assertSameModel(run, 1);
       assertThat(slow.pauses()).isGreaterThanOrEqualTo(3);
     }
+  }
+
+  @Test
+  void pauseAndResumeDoNotChangeTheModel() {
+    String run = startRun();
+
+    client.runs().pause(run);
+    awaitRun(run, view -> view.state() == RunState.PAUSED);
+    client.runs().resume(run);
+
+    assertSameModel(run, 2);
+  }
+
+  @Test
+  void waitingRunTakesAHelperBackUntilItEnds() {
+    String shared = client.runs().submit(ModelType.CNN, endless(null)).runId();
+    awaitRun(shared, HelperLossIT::hasAllWorkers);
+
+    long submitted = FaultMeasurement.now();
+    String other = client.runs().submit(ModelType.MLP, endless(1)).runId();
+    awaitRun(other, view -> view.state() == RunState.RUNNING);
+    assertThat(Duration.ofNanos(FaultMeasurement.now() - submitted))
+        .isLessThan(CHECKPOINT_INTERVAL);
+    awaitRun(shared, view -> Objects.equals(view.workers(), WORKERS - 1));
+    client.runs().cancel(other);
+    RunView again = awaitRun(shared, HelperLossIT::hasAllWorkers);
+    int epoch = Objects.requireNonNull(again.progress()).epoch();
+    client.runs().steer(shared, new SteerRequest(null, epoch + 3));
+
+    RunResult result = Objects.requireNonNull(awaitEnd(shared).result());
+    assertThat(result.workers())
+        .extracting(WorkerCountChange::workers)
+        .containsSubsequence(WORKERS, WORKERS - 1, WORKERS);
+    assertThat(result.testAccuracy()).isGreaterThan(0.98);
+  }
+
+  /** The owner trains the share of a fourth worker that does not exist or cannot help. */
+  @Test
+  void helperWithoutNetworkOrEnoughMemoryCostsOnlyItsShare() throws IOException {
+    String expected = modelOf(awaitEnd(submitForFourWorkers()));
+
+    try (CuttableConnection redis = new CuttableConnection(processes.port("redis"));
+        UnsupervisedNode fourth =
+            UnsupervisedNode.worker(
+                observed, "worker-far", Map.of("TRAINYARD_REDIS_URI", redisAt(redis.port())))) {
+      String run = submitForFourWorkers();
+      awaitRun(run, view -> contributors(view) == WORKERS + 1);
+      redis.cut();
+      awaitRun(run, view -> contributors(view) <= WORKERS);
+      assertThat(modelOf(awaitEnd(run))).isEqualTo(expected);
+      redis.restore();
+    }
+
+    // Its name comes last, and so does its turn to own a run.
+    try (UnsupervisedNode small =
+        UnsupervisedNode.worker(
+            observed, "worker-small", Map.of("TRAINYARD_WORKER_HELD_BYTES", "0"))) {
+      assertThat(modelOf(awaitEnd(submitForFourWorkers()))).isEqualTo(expected);
+    }
+  }
+
+  private static String redisAt(int port) {
+    return cluster.login().in("redis://127.0.0.1:" + port);
+  }
+
+  private static String submitForFourWorkers() {
+    TaskRequest task =
+        new TaskRequest(
+            SmallDigitsDataset.NAME, 12, 48, 0.001, 7L, WORKERS + 1, null, null, null, Map.of());
+    return client.runs().submit(ModelType.MLP, task).runId();
+  }
+
+  private static TaskRequest endless(@Nullable Integer workers) {
+    return new TaskRequest(
+        SmallDigitsDataset.NAME, 1000, 96, 0.001, 7L, workers, null, null, null, Map.of());
   }
 
   /** Starts a run, and waits until all workers contribute to it. */
@@ -168,10 +261,12 @@ class HelperLossIT {
   }
 
   private static boolean hasAllWorkers(RunView run) {
+    return contributors(run) == WORKERS;
+  }
+
+  private static int contributors(RunView run) {
     var progress = run.progress();
-    return progress != null
-        && progress.workers() != null
-        && progress.workers().speeds().size() == WORKERS;
+    return progress == null || progress.workers() == null ? 0 : progress.workers().speeds().size();
   }
 
   /** Otherwise the fault came too late to disturb it. */

@@ -18,18 +18,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An additional node of the shared cluster, started like one of its nodes but with another name and
- * other settings. No supervisor restarts it or reports its exit to the master.
+ * An additional node of a cluster, started like one of its nodes but with another name and other
+ * settings. No supervisor restarts it or reports its exit to the master.
  */
 final class UnsupervisedNode implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
-  private final FaultTestCluster cluster;
+  private final ObservedCluster cluster;
   private final String name;
   private final URI address;
   private final Process process;
 
-  private UnsupervisedNode(FaultTestCluster cluster, String name, URI address, Process process) {
+  private UnsupervisedNode(ObservedCluster cluster, String name, URI address, Process process) {
     this.cluster = cluster;
     this.name = name;
     this.address = address;
@@ -42,7 +42,7 @@ final class UnsupervisedNode implements AutoCloseable {
    * @param settings additional environment variables
    */
   static UnsupervisedNode worker(
-      FaultTestCluster cluster, String name, Map<String, String> settings) {
+      ObservedCluster cluster, String name, Map<String, String> settings) {
     UnsupervisedNode worker = start(cluster, "worker-1", name, settings);
     await(name + " has a free slot").atMost(FaultTestCluster.TIMEOUT).until(worker::isFree);
     return worker;
@@ -50,7 +50,7 @@ final class UnsupervisedNode implements AutoCloseable {
 
   /** Starts another master, and waits until it answers. */
   static UnsupervisedNode master(
-      FaultTestCluster cluster, String name, Map<String, String> settings) {
+      ObservedCluster cluster, String name, Map<String, String> settings) {
     UnsupervisedNode master = start(cluster, "master-1", name, settings);
     await(name + " answers")
         .atMost(FaultTestCluster.TIMEOUT)
@@ -60,7 +60,7 @@ final class UnsupervisedNode implements AutoCloseable {
   }
 
   private static UnsupervisedNode start(
-      FaultTestCluster cluster, String template, String name, Map<String, String> settings) {
+      ObservedCluster cluster, String template, String name, Map<String, String> settings) {
     Path folder = folder(cluster, name);
     int port = freePort();
     Map<String, String> environment = new HashMap<>();
@@ -84,7 +84,7 @@ final class UnsupervisedNode implements AutoCloseable {
   }
 
   /** The folder for all files of the node with this name. */
-  static Path folder(FaultTestCluster cluster, String name) {
+  static Path folder(ObservedCluster cluster, String name) {
     return cluster.cluster().home().resolve("unsupervised").resolve(name);
   }
 
