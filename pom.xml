@@ -21,6 +21,7 @@
     <module>worker-node/contract</module>
     <module>worker-node/client</module>
     <module>infra/launcher</module>
+    <module>worker-node/simd</module>
     <module>worker-node/engine</module>
     <module>worker-node/node</module>
     <module>desktop-app</module>
@@ -87,6 +88,9 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.12</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+
+    <!-- Warnings of the compiler and of Error Prone fail the build. -->
+    <compiler.warnings>-Werror</compiler.warnings>
 
     <!-- Unit tests run in two JVMs at a time. Tests of real services run in one, because they share what they start. -->
     <test.forks>2</test.forks>
@@ -327,7 +331,7 @@
               <fork>false</fork>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-serial,-requires-automatic,-classfile</arg>
-                <arg>-Werror</arg>
+                <arg>${compiler.warnings}</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.trainyard -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>

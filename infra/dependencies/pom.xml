@@ -77,6 +77,11 @@
       </dependency>
       <dependency>
         <groupId>io.trainyard</groupId>
+        <artifactId>simd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
         <artifactId>launcher</artifactId>
         <version>${project.version}</version>
       </dependency>

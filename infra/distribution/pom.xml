@@ -147,6 +147,12 @@
                   </includes>
                 </resource>
                 <resource>
+                  <directory>../../worker-node/simd/target</directory>
+                  <includes>
+                    <include>simd-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
                   <directory>../../worker-node/contract/target</directory>
                   <includes>
                     <include>contract-${project.version}.jar</include>

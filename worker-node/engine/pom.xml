@@ -16,7 +16,7 @@
 
   <properties>
     <!-- The same settings as for a worker process: see NativeRuntime. -->
-    <test.jvm>-XX:+UseSerialGC -Xmx1g -Dorg.bytedeco.javacpp.maxbytes=2g -Dorg.bytedeco.javacpp.maxphysicalbytes=0</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -Xmx1g --add-modules=jdk.incubator.vector -Dorg.bytedeco.javacpp.maxbytes=2g -Dorg.bytedeco.javacpp.maxphysicalbytes=0</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -35,6 +35,10 @@
     <dependency>
       <groupId>io.trainyard</groupId>
       <artifactId>contract</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>simd</artifactId>
     </dependency>
     <dependency>
       <groupId>com.twelvemonkeys.imageio</groupId>

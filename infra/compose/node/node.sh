@@ -61,6 +61,7 @@ if [ "$role" = master ]; then
   flags+=(-XX:TieredStopAtLevel=1 -Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)
 else
   flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m -Xmx640m -Dorg.bytedeco.javacpp.maxbytes=1536m)
+  flags+=(--add-modules=jdk.incubator.vector)
 fi
 
 # shellcheck disable=SC2086 # may hold several flags

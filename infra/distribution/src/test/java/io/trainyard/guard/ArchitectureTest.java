@@ -85,6 +85,20 @@ class ArchitectureTest {
               "io.trainyard.contract..", "java..", "com.fasterxml.jackson..", "org.jspecify..");
 
   @ArchTest
+  static final ArchRule theSimdLayersUseOnlyTheJdk =
+      classes()
+          .that()
+          .resideInAPackage("io.trainyard.simd..")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "io.trainyard.simd..",
+              "java..",
+              "jdk.incubator.vector..",
+              "com.sun.management..",
+              "org.jspecify..");
+
+  @ArchTest
   static final ArchRule launcherAndClientDoNotUseTheNode =
       noClasses()
           .that()

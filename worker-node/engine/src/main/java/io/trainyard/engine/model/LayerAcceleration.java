@@ -8,9 +8,12 @@ import io.trainyard.engine.kernel.OneDnnAvailability;
 import io.trainyard.engine.kernel.OneDnnConvolution;
 import io.trainyard.engine.kernel.Releasable;
 import io.trainyard.engine.kernel.ReluMaxPooling;
+import io.trainyard.engine.kernel.SimdConvolutions;
 import io.trainyard.engine.kernel.VectorisedAdam;
+import io.trainyard.simd.SimdAvailability;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
 import org.deeplearning4j.nn.layers.OutputLayer;
 import org.deeplearning4j.nn.layers.convolution.ConvolutionLayer;
@@ -82,6 +85,13 @@ final class LayerAcceleration {
         set(LSTM.class, lstm, new FusedLstm(!first, wrapper instanceof LastTimeStepLayer));
       }
     }
+  }
+
+  /** Empty if there are none for this network, or this JVM cannot run them. */
+  static Optional<SimdConvolutions> simdConvolutions(NetworkLayout layout) {
+    return SimdAvailability.isAvailable()
+        ? layout.architecture().convolutionStack(layout.networkShape()).map(SimdConvolutions::new)
+        : Optional.empty();
   }
 
   /** Frees the native memory of the faster implementations. */

@@ -5,6 +5,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.data.Batch;
 import io.trainyard.engine.data.SeedMixer;
+import io.trainyard.engine.kernel.SimdConvolutions;
+import io.trainyard.simd.SimdWarmUp;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -31,6 +33,7 @@ public final class Network implements LearningNetwork {
   private final LearningMultiLayerNetwork network;
   private final NativeBatchArrays arrays;
   private @Nullable MeasuringLoss loss;
+  private @Nullable SimdConvolutions simd;
 
   private Network(
       NetworkLayout layout, Hyperparameters hyperparameters, LearningMultiLayerNetwork network) {
@@ -53,6 +56,7 @@ public final class Network implements LearningNetwork {
         network.network,
         hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model()) > 0);
     LayerAcceleration.enable(network.dl4j());
+    network.simd = LayerAcceleration.simdConvolutions(layout).orElse(null);
     return network;
   }
 
@@ -146,13 +150,36 @@ public final class Network implements LearningNetwork {
    * @return its mean cross-entropy before the step, in which classes have their weights
    */
   public double learn(Batch batch) {
-    // Randomness within a step must depend only on seed and iteration, so that a resumed training
-    // gives the same result.
+    seedStep();
+    network.fit(arrays.features(batch), arrays.targets(batch));
+    return network.score();
+  }
+
+  /**
+   * Like {@link #learn}, but with faster convolutions where possible. Their results differ in the
+   * last bits from those of version 0.1.0.
+   */
+  public double learnWithSimd(Batch batch) {
+    if (simd == null || !simd.supports(batch.items())) {
+      return learn(batch);
+    }
+    seedStep();
+    network.fitWith(simd, arrays.features(batch), arrays.targets(batch));
+    return network.score();
+  }
+
+  /** Lets the first calls of {@link #learnWithSimd} be as fast as later ones. */
+  public void warmUpSimd() {
+    if (simd != null) {
+      SimdWarmUp.run();
+    }
+  }
+
+  /** So that a resumed training has the same randomness, it depends only on seed and iteration. */
+  private void seedStep() {
     Nd4j.getRandom()
         .setSeed(
             NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration())));
-    network.fit(arrays.features(batch), arrays.targets(batch));
-    return network.score();
   }
 
   /** Counts an iteration in which this network had nothing to learn. */
@@ -245,6 +272,7 @@ public final class Network implements LearningNetwork {
     }
     LayerAcceleration.release(network);
     arrays.release();
+    simd = null;
   }
 
   private static void close(@Nullable INDArray array) {

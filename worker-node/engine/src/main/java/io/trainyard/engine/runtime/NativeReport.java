@@ -9,10 +9,16 @@ import java.util.List;
  * @param blas vendor of the BLAS library
  * @param blasCore the processor type forced by OPENBLAS_CORETYPE, or "chosen by OpenBLAS"
  * @param oneDnn whether convolutions use oneDNN
+ * @param simd whether runs with several workers use the convolutions with Java's Vector API
  * @param warnings settings that make this process slow, one sentence each
  */
 public record NativeReport(
-    int mathsThreads, String blas, String blasCore, boolean oneDnn, List<String> warnings) {
+    int mathsThreads,
+    String blas,
+    String blasCore,
+    boolean oneDnn,
+    boolean simd,
+    List<String> warnings) {
   public NativeReport {
     warnings = List.copyOf(warnings);
   }

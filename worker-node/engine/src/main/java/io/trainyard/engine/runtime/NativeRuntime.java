@@ -7,6 +7,7 @@ import io.trainyard.engine.data.ItemShape;
 import io.trainyard.engine.kernel.OneDnnAvailability;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.simd.SimdAvailability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,9 @@ import org.nd4j.linalg.factory.Nd4j;
  *       to twice the heap, and the garbage collector runs again and again near that limit;
  *   <li>{@code -Dorg.bytedeco.javacpp.cachedir=...}: the folder to which the native libraries
  *       (about 370 MB) are unpacked once; it must be permanent and allow execution. The default is
- *       {@code ~/.javacpp/cache}.
+ *       {@code ~/.javacpp/cache};
+ *   <li>{@code --add-modules=jdk.incubator.vector}: without it, several workers train a CNN with
+ *       the slower layers of a single one.
  * </ul>
  */
 public final class NativeRuntime {
@@ -56,6 +59,7 @@ public final class NativeRuntime {
           String.valueOf(nd4j.get("blas.vendor")),
           environment.getOrDefault(CORE, "chosen by OpenBLAS"),
           oneDnn,
+          SimdAvailability.isAvailable(),
           warnings(oneDnn));
     } catch (LinkageError e) {
       throw new NativesMissingException(e);

@@ -77,7 +77,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       if (items.isEmpty()) {
         return Optional.empty();
       }
-      losses[i] = learn(items.get(), to - from);
+      losses[i] = learn(loadBatch(items.get(), to - from), round.shares());
     }
     return Optional.of(losses);
   }
@@ -104,14 +104,21 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     return (int) Math.min(batchSize, training.items() - first);
   }
 
-  private double learn(ItemStream from, int items) throws IOException {
+  private Batch loadBatch(ItemStream from, int items) throws IOException {
     batch.setLimit(items);
     if (augmenter != null) {
       augmenter.moveTo(epoch, position);
     }
     timer.time(TrainingPhase.LOAD, () -> from.next(batch));
     position += batch.items();
-    return timer.time(TrainingPhase.TRAIN, () -> network.learn(batch));
+    return batch;
+  }
+
+  /** One worker keeps the results of version 0.1.0 to the bit; see decision 0019. */
+  private double learn(Batch items, int shares) throws IOException {
+    return timer.time(
+        TrainingPhase.TRAIN,
+        () -> shares == 1 ? network.learn(items) : network.learnWithSimd(items));
   }
 
   /**

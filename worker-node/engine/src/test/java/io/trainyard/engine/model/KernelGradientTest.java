@@ -30,11 +30,12 @@ class KernelGradientTest {
 
   @ParameterizedTest
   @CsvSource({
-    "MLP, 4, 5, '{\"units\":[7,6]}'",
-    "CNN, 12, 13, '{\"filters\":[3,4],\"units\":[5]}'",
-    "LSTM, 5, 4, '{\"units\":[5,3]}'"
+    "MLP, 4, 5, '{\"units\":[7,6]}', false",
+    "CNN, 12, 13, '{\"filters\":[3,4],\"units\":[5]}', false",
+    "CNN, 12, 13, '{\"filters\":[3,4],\"units\":[5]}', true",
+    "LSTM, 5, 4, '{\"units\":[5,3]}', false"
   })
-  void areTheSlopeOfTheLoss(ModelType model, int rows, int columns, String layers)
+  void areTheSlopeOfTheLoss(ModelType model, int rows, int columns, String layers, boolean simd)
       throws Exception {
     @SuppressWarnings("unchecked")
     Map<String, Object> chosen = Json.read(layers.getBytes(StandardCharsets.UTF_8), Map.class);
@@ -45,7 +46,11 @@ class KernelGradientTest {
     MultiLayerNetwork exact =
         Network.withoutAcceleration(layout, settings).dl4j().convertDataType(DataType.DOUBLE);
 
-    fast.learn(batch);
+    if (simd) {
+      fast.learnWithSimd(batch);
+    } else {
+      fast.learn(batch);
+    }
 
     float[] moments = fast.state().updater().toArray();
     DataSet data = data(layout, batch);

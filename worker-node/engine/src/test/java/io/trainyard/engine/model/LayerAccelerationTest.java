@@ -106,7 +106,7 @@ class LayerAccelerationTest {
     assertClose(firstMoments(fast), firstMoments(stock), 2e-5f);
   }
 
-  private static void assertClose(float[] ours, float[] theirs, float within) {
+  static void assertClose(float[] ours, float[] theirs, float within) {
     assertThat(ours).hasSameSizeAs(theirs);
     for (int i = 0; i < ours.length; i++) {
       if (!(Math.abs(ours[i] - theirs[i]) <= within)) {

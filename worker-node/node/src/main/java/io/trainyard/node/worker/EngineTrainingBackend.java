@@ -109,10 +109,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private static String device(NativeReport engine) {
     return String.format(
         Locale.ROOT,
-        "CPU, %d maths thread%s, %s%s",
+        "CPU, %d maths thread%s, %s%s%s",
         engine.mathsThreads(),
         engine.mathsThreads() == 1 ? "" : "s",
         engine.blas(),
-        engine.oneDnn() ? ", oneDNN" : "");
+        engine.oneDnn() ? ", oneDNN" : "",
+        engine.simd() ? ", Vector API" : "");
   }
 }

@@ -67,6 +67,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         // The size of a node's classes. From the default size, each increase is a full collection.
         "-XX:MetaspaceSize=96m",
         "-XX:MaxDirectMemorySize=256m",
+        "--add-modules=jdk.incubator.vector",
         "-Dorg.bytedeco.javacpp.maxbytes=1536m",
         "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
         "-Dorg.bytedeco.javacpp.cachedir=" + natives,

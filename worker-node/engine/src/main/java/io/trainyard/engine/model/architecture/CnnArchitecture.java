@@ -3,6 +3,7 @@ package io.trainyard.engine.model.architecture;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.engine.data.ItemShape;
+import io.trainyard.simd.ConvolutionStack;
 import java.util.List;
 import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
@@ -56,6 +57,11 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
       columns = (columns - 2) / 2;
     }
     return sum + MlpArchitecture.parameters(channels * rows * columns, units, classes);
+  }
+
+  @Override
+  public Optional<ConvolutionStack> convolutionStack(List<Integer> input) {
+    return Optional.of(new ConvolutionStack(input.get(0), input.get(1), input.get(2), filters));
   }
 
   @Override

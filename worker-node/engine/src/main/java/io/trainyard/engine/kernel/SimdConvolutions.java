@@ -1,0 +1,62 @@
+package io.trainyard.engine.kernel;
+
+import io.trainyard.simd.ConvolutionStack;
+import org.deeplearning4j.nn.workspace.ArrayType;
+import org.deeplearning4j.nn.workspace.LayerWorkspaceMgr;
+import org.nd4j.linalg.api.buffer.DataType;
+import org.nd4j.linalg.api.ndarray.INDArray;
+
+/**
+ * Runs all convolutions and poolings of a network as one {@link ConvolutionStack}, on ND4J's
+ * arrays. It rounds differently from the layers that it replaces. Not thread-safe.
+ */
+public final class SimdConvolutions {
+  /** The stack's arrays are in the heap, where a lack of memory would end the process. */
+  private static final long MAX_BYTES = 64L << 20;
+
+  private final ConvolutionStack stack;
+  private final float[] parameters;
+  private final float[] gradient;
+  private float[] inputs = new float[0];
+  private float[] outputs = new float[0];
+
+  public SimdConvolutions(ConvolutionStack stack) {
+    this.stack = stack;
+    this.parameters = new float[stack.parameters()];
+    this.gradient = new float[stack.parameters()];
+  }
+
+  public boolean supports(long items) {
+    long copies = (long) Float.BYTES * (stack.inputs() + stack.outputs());
+    return stack.bytes(items) + items * copies <= MAX_BYTES;
+  }
+
+  /**
+   * Returns the input of the first dense layer, in an array of the workspace.
+   *
+   * @param networkParameters begin with those of the stack
+   */
+  public INDArray forward(INDArray input, INDArray networkParameters, LayerWorkspaceMgr memory) {
+    int items = (int) input.size(0);
+    if (inputs.length < items * stack.inputs()) {
+      inputs = new float[items * stack.inputs()];
+      outputs = new float[items * stack.outputs()];
+    }
+    NativeArrays.pointer(networkParameters).get(parameters, 0, parameters.length);
+    NativeArrays.pointer(NativeArrays.rowMajor(input)).get(inputs, 0, items * stack.inputs());
+    stack.forward(parameters, inputs, items, outputs);
+    long[] shape = {items, stack.outputs()};
+    INDArray output = memory.createUninitialized(ArrayType.ACTIVATIONS, DataType.FLOAT, shape, 'c');
+    NativeArrays.pointer(output).put(outputs, 0, items * stack.outputs());
+    return output;
+  }
+
+  /** Writes the gradient of the last forward pass to the start of the network's gradient. */
+  public void backward(INDArray outputError, INDArray networkGradient) {
+    int items = (int) outputError.size(0);
+    NativeArrays.pointer(NativeArrays.rowMajor(outputError))
+        .get(outputs, 0, items * stack.outputs());
+    stack.backward(parameters, outputs, items, gradient);
+    NativeArrays.pointer(networkGradient).put(gradient, 0, gradient.length);
+  }
+}

@@ -1,0 +1,29 @@
+package io.trainyard.simd;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+
+/** Tells whether this JVM can run the classes of this package at full speed. Thread-safe. */
+public final class SimdAvailability {
+  private static final boolean AVAILABLE = hasVectorApi() && compilesVectors();
+
+  private SimdAvailability() {}
+
+  /** If this is false, no other class of this package may be used. */
+  public static boolean isAvailable() {
+    return AVAILABLE;
+  }
+
+  private static boolean hasVectorApi() {
+    return ModuleLayer.boot().findModule("jdk.incubator.vector").isPresent();
+  }
+
+  /** Without the optimising compiler or fused multiply-add, vectors are a hundred times slower. */
+  private static boolean compilesVectors() {
+    HotSpotDiagnosticMXBean jvm =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return jvm != null
+        && jvm.getVMOption("UseFMA").getValue().equals("true")
+        && jvm.getVMOption("TieredStopAtLevel").getValue().equals("4");
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.simd;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Until the JVM has compiled the layers, they are fifty times slower. Thread-safe. */
+public final class SimdWarmUp {
+  private static final int PASSES = 1_000;
+  private static final AtomicBoolean STARTED = new AtomicBoolean();
+
+  private SimdWarmUp() {}
+
+  /** Runs small layers until the JVM compiles them: a second or two, the first time only. */
+  public static void run() {
+    if (STARTED.getAndSet(true)) {
+      return;
+    }
+    ConvolutionStack stack = new ConvolutionStack(1, 14, 14, List.of(32, 32));
+    float[] parameters = random(stack.parameters());
+    float[] input = random(stack.inputs());
+    float[] output = new float[stack.outputs()];
+    float[] gradient = new float[stack.parameters()];
+    for (int pass = 0; pass < PASSES; pass++) {
+      stack.forward(parameters, input, 1, output);
+      stack.backward(parameters, output, 1, gradient);
+    }
+  }
+
+  /** With zeros, the backward pass would skip everything. */
+  private static float[] random(int length) {
+    SplittableRandom random = new SplittableRandom(length);
+    float[] numbers = new float[length];
+    for (int i = 0; i < length; i++) {
+      numbers[i] = (float) random.nextDouble(-1, 1);
+    }
+    return numbers;
+  }
+}

@@ -1,0 +1,12 @@
+package io.trainyard.simd;
+
+import jdk.incubator.vector.FloatVector;
+import jdk.incubator.vector.VectorSpecies;
+
+/** The vectors that this package uses: the widest of this processor. */
+final class Vectors {
+  static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
+  static final int LANES = FLOATS.length();
+
+  private Vectors() {}
+}

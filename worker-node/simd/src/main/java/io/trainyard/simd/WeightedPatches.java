@@ -1,0 +1,93 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.Vectors.FLOATS;
+import static io.trainyard.simd.Vectors.LANES;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * A list of patches, each with a factor, whose weighted sum can be added to another patch. A patch
+ * is three rows of an array. Not thread-safe.
+ */
+final class WeightedPatches {
+  /** Columns summed at once. Rows are read and written in whole strips. */
+  static final int STRIP = 3 * LANES;
+
+  private final int columns;
+  private final int sourceRow;
+  private final int targetRow;
+  private final int[] starts;
+  private final float[] factors;
+
+  /**
+   * @param sourceRow the distance between two rows of a patch in the source
+   * @param targetRow the same in the target
+   */
+  WeightedPatches(int capacity, int columns, int sourceRow, int targetRow) {
+    this.columns = columns;
+    this.sourceRow = sourceRow;
+    this.targetRow = targetRow;
+    this.starts = new int[capacity];
+    this.factors = new float[capacity];
+  }
+
+  void set(int index, int start, float factor) {
+    starts[index] = start;
+    factors[index] = factor;
+  }
+
+  float sumOfFactors(int count) {
+    float sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += factors[i];
+    }
+    return sum;
+  }
+
+  /** Adds the weighted sum of the first patches of the list to the patch at an index. */
+  void addTo(float[] target, int at, float[] source, int count) {
+    for (int column = 0; count > 0 && column < columns; column += STRIP) {
+      addStrip(target, at + column, source, column, count);
+    }
+  }
+
+  private void addStrip(float[] target, int at, float[] source, int column, int count) {
+    FloatVector a0 = FloatVector.zero(FLOATS);
+    FloatVector b0 = a0;
+    FloatVector c0 = a0;
+    FloatVector a1 = a0;
+    FloatVector b1 = a0;
+    FloatVector c1 = a0;
+    FloatVector a2 = a0;
+    FloatVector b2 = a0;
+    FloatVector c2 = a0;
+    for (int i = 0; i < count; i++) {
+      FloatVector factor = FloatVector.broadcast(FLOATS, factors[i]);
+      int from = starts[i] + column;
+      a0 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a0);
+      b0 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b0);
+      c0 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c0);
+      from += sourceRow;
+      a1 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a1);
+      b1 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b1);
+      c1 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c1);
+      from += sourceRow;
+      a2 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a2);
+      b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
+      c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
+    }
+    add(a0, target, at);
+    add(b0, target, at + LANES);
+    add(c0, target, at + 2 * LANES);
+    add(a1, target, at + targetRow);
+    add(b1, target, at + targetRow + LANES);
+    add(c1, target, at + targetRow + 2 * LANES);
+    add(a2, target, at + 2 * targetRow);
+    add(b2, target, at + 2 * targetRow + LANES);
+    add(c2, target, at + 2 * targetRow + 2 * LANES);
+  }
+
+  private static void add(FloatVector sum, float[] target, int at) {
+    FloatVector.fromArray(FLOATS, target, at).add(sum).intoArray(target, at);
+  }
+}
