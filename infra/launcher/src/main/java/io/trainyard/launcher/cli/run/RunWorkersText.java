@@ -41,7 +41,7 @@ public final class RunWorkersText {
     return speeds + ", " + Math.round(100 * workers.exchangeShare()) + " % exchanging";
   }
 
-  static String of(RunWorkers workers) {
+  public static String of(RunWorkers workers) {
     String speeds =
         workers.speeds().stream()
             .map(speed -> speed.worker() + " " + QuantityFormat.rate(speed.imagesPerSecond()))

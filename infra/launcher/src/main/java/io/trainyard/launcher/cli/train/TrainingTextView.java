@@ -6,6 +6,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.launcher.cli.run.RunWorkersText;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.launcher.cli.TerminalOutput;
@@ -30,6 +32,7 @@ final class TrainingTextView implements TrainingView {
   private boolean lost;
   private @Nullable RunState shown;
   private int attempt;
+  private int shownWorkers;
 
   TrainingTextView(
       TerminalOutput commandOutput,
@@ -68,7 +71,7 @@ final class TrainingTextView implements TrainingView {
     } else if (event instanceof StreamEvent.Point point) {
       if (point.metric() instanceof Metric.Epoch epoch) {
         epoch(epoch);
-        now.contributions().ifPresent(text -> line("  items/s of each worker: " + text));
+        workers(now);
       }
       progress.show(now);
     } else if (event instanceof StreamEvent.Log log && SHOWN_LEVELS.contains(log.line().level())) {
@@ -118,6 +121,16 @@ final class TrainingTextView implements TrainingView {
                 accuracy == null ? "" : ", validation accuracy " + QuantityFormat.percent(accuracy),
                 QuantityFormat.rate(epoch.imagesPerSecond()),
                 QuantityFormat.seconds(epoch.seconds())));
+  }
+
+  /** A narrow terminal has no room for the workers in its progress bar. */
+  private void workers(FollowedRunState now) {
+    RunWorkers workers = now.workers();
+    int count = workers == null ? 0 : workers.speeds().size();
+    if (workers != null && count > 0 && count != shownWorkers) {
+      line("workers: " + RunWorkersText.of(workers));
+    }
+    shownWorkers = count;
   }
 
   private void loud(LogLine log) {
