@@ -47,7 +47,8 @@ final class WorkerNode {
             new DatasetLoader(
                 new DatasetCatalog(new DatasetTable(shared.cassandra()), shared.blobs()),
                 shared.cache(),
-                limits(config.worker())));
+                limits(config.worker()),
+                config.dataDir()));
     shared.startWorkerJournal();
     EngineTrainingBackend backend =
         nodeResources.closeLater(

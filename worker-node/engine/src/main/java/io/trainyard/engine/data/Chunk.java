@@ -38,6 +38,17 @@ public final class Chunk {
     return ByteBuffer.wrap(copy);
   }
 
+  /** The live array. */
+  byte[] raw() {
+    return raw;
+  }
+
+  /** A chunk of the same layout with one item, which its owner fills through {@link #raw}. */
+  Chunk bufferForOneItem() {
+    return new Chunk(
+        new byte[ChunkSize.LABEL_BYTES + itemBytes], format, itemBytes / format.bytes());
+  }
+
   /**
    * Writes an item as floats: bytes are scaled to 0..1, floats stay as they are.
    *

@@ -1,23 +1,36 @@
 package io.trainyard.engine.data;
 
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A split that is too large for memory. Chunks are loaded in an order given by seed and epoch, one
- * ahead on the executor, and items are shuffled within a window of chunks. Holds at most window + 1
- * chunks.
+ * ahead on the executor, and items are shuffled within a window of chunks. With temporary files,
+ * each pass keeps two chunks in memory; without them or on a full disk, at most window + 1.
  */
 public final class StreamedSplitData implements SplitData {
   private final ChunkSource source;
   private final long items;
   private final int window;
   private final Executor fetcher;
+  private final @Nullable TemporaryFiles files;
+
+  /** Keeps the window in memory. */
+  public StreamedSplitData(ChunkSource source, long items, int window, Executor fetcher) {
+    this(source, items, window, fetcher, null);
+  }
 
   /**
    * @param window number of chunks whose items are shuffled together, at least 1
    * @param fetcher loads one chunk at a time for each pass; must not run on the learning thread
+   * @param files for the chunks of the window; the order of the items does not depend on them
    */
-  public StreamedSplitData(ChunkSource source, long items, int window, Executor fetcher) {
+  public StreamedSplitData(
+      ChunkSource source,
+      long items,
+      int window,
+      Executor fetcher,
+      @Nullable TemporaryFiles files) {
     if (window < 1) {
       throw new IllegalArgumentException("a window has at least one chunk, not " + window);
     }
@@ -25,6 +38,7 @@ public final class StreamedSplitData implements SplitData {
     this.items = items;
     this.window = window;
     this.fetcher = fetcher;
+    this.files = files;
   }
 
   @Override
@@ -34,7 +48,10 @@ public final class StreamedSplitData implements SplitData {
 
   @Override
   public ItemStream shuffled(long seed, int epoch) {
-    return WindowedItemStream.shuffled(source, window, fetcher, SeedMixer.mix(seed, epoch));
+    int chunks = Math.min(window, source.chunks());
+    // A single chunk passes through memory anyway.
+    ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null);
+    return WindowedItemStream.shuffled(source, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
   }
 
   @Override

@@ -1,8 +1,7 @@
 package io.trainyard.engine.data;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -14,21 +13,17 @@ import org.jspecify.annotations.Nullable;
 /** Streams the items of a window of chunks at a time and loads the next chunk meanwhile. */
 final class WindowedItemStream implements ItemStream {
   private final ChunkSource source;
-  private final int window;
+  private final ChunkWindow window;
   private final Executor fetcher;
   private final @Nullable SplittableRandom random;
   private final int[] chunkOrder;
   private int nextChunk;
   private @Nullable CompletableFuture<Chunk> prefetchedChunk;
-  private List<Chunk> windowChunks = List.of();
-  private int[] itemChunk = new int[0];
-  private int[] itemIndex = new int[0];
   private int[] itemOrder = new int[0];
-  private int windowItems;
   private int position;
 
   private WindowedItemStream(
-      ChunkSource source, int window, Executor fetcher, @Nullable SplittableRandom random) {
+      ChunkSource source, ChunkWindow window, Executor fetcher, @Nullable SplittableRandom random) {
     this.source = source;
     this.window = window;
     this.fetcher = fetcher;
@@ -40,23 +35,24 @@ final class WindowedItemStream implements ItemStream {
     fetchAhead();
   }
 
-  static WindowedItemStream shuffled(ChunkSource source, int window, Executor fetcher, long seed) {
+  static WindowedItemStream shuffled(
+      ChunkSource source, ChunkWindow window, Executor fetcher, long seed) {
     return new WindowedItemStream(source, window, fetcher, new SplittableRandom(seed));
   }
 
   static WindowedItemStream inOrder(ChunkSource source, Executor fetcher) {
-    return new WindowedItemStream(source, 1, fetcher, null);
+    return new WindowedItemStream(source, new ChunkWindow(1, null), fetcher, null);
   }
 
   @Override
   public boolean next(Batch batch) throws IOException {
     batch.clear();
     while (!batch.isFull()) {
-      if (position == windowItems && !openWindow()) {
+      if (position == window.items() && !openWindow()) {
         break;
       }
-      int item = itemOrder[position++];
-      batch.add(windowChunks.get(itemChunk[item]), itemIndex[item]);
+      window.addTo(batch, random == null ? position : itemOrder[position]);
+      position++;
     }
     return batch.items() > 0;
   }
@@ -65,8 +61,8 @@ final class WindowedItemStream implements ItemStream {
   @Override
   public long skip(long items) throws IOException {
     long skipped = 0;
-    while (skipped < items && (position < windowItems || openWindow())) {
-      int step = (int) Math.min(items - skipped, windowItems - position);
+    while (skipped < items && (position < window.items() || openWindow())) {
+      int step = (int) Math.min(items - skipped, window.items() - position);
       position += step;
       skipped += step;
     }
@@ -78,39 +74,30 @@ final class WindowedItemStream implements ItemStream {
     if (prefetchedChunk != null) {
       prefetchedChunk.cancel(true);
     }
-    windowChunks = List.of();
+    window.close();
   }
 
   private boolean openWindow() throws IOException {
-    // Release the used chunks first, so that at most window + 1 are in memory.
-    windowChunks = new ArrayList<>(window);
-    while (windowChunks.size() < window && prefetchedChunk != null) {
-      windowChunks.add(await(prefetchedChunk));
-      fetchAhead();
-    }
-    index();
-    return windowItems > 0;
-  }
-
-  private void index() {
-    windowItems = windowChunks.stream().mapToInt(Chunk::items).sum();
+    window.clear();
     position = 0;
-    if (itemOrder.length < windowItems) {
-      itemOrder = new int[windowItems];
-      itemChunk = new int[windowItems];
-      itemIndex = new int[windowItems];
-    }
-    int item = 0;
-    for (int chunk = 0; chunk < windowChunks.size(); chunk++) {
-      for (int i = 0; i < windowChunks.get(chunk).items(); i++, item++) {
-        itemOrder[item] = item;
-        itemChunk[item] = chunk;
-        itemIndex[item] = i;
-      }
+    while (!window.isFull() && prefetchedChunk != null) {
+      Chunk chunk = await(prefetchedChunk);
+      fetchAhead();
+      window.add(chunk);
     }
     if (random != null) {
-      Shuffle.shuffle(itemOrder, windowItems, random);
+      shuffleItems(random);
     }
+    return window.items() > 0;
+  }
+
+  private void shuffleItems(SplittableRandom order) {
+    int items = window.items();
+    if (itemOrder.length < items) {
+      itemOrder = new int[items];
+    }
+    Arrays.setAll(itemOrder, item -> item);
+    Shuffle.shuffle(itemOrder, items, order);
   }
 
   private void fetchAhead() {

@@ -8,9 +8,11 @@ import io.trainyard.engine.data.Chunk;
 import io.trainyard.engine.data.InMemorySplitData;
 import io.trainyard.engine.data.SplitData;
 import io.trainyard.engine.data.StreamedSplitData;
+import io.trainyard.engine.data.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.CorruptBlobException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -31,16 +33,25 @@ public final class DatasetLoader implements AutoCloseable {
   private static final int FETCH_THREADS =
       Math.max(2, Math.min(4, Runtime.getRuntime().availableProcessors()));
 
+  /** In a local cluster, Kafka and Cassandra write to the same disk. */
+  private static final long DISK_RESERVE_BYTES = 1_000_000_000;
+
   private final DatasetCatalog catalog;
   private final BlobCache cache;
   private final DatasetMemoryLimits limits;
+  private final TemporaryFolder files;
   private final ExecutorService fetchers =
       Executors.newFixedThreadPool(FETCH_THREADS, task -> NamedThreads.daemon("chunk-fetch", task));
 
-  public DatasetLoader(DatasetCatalog catalog, BlobCache cache, DatasetMemoryLimits limits) {
+  /**
+   * @param folder for the temporary files of streamed datasets
+   */
+  public DatasetLoader(
+      DatasetCatalog catalog, BlobCache cache, DatasetMemoryLimits limits, Path folder) {
     this.catalog = catalog;
     this.cache = cache;
     this.limits = limits;
+    this.files = new TemporaryFolder(folder, DISK_RESERVE_BYTES);
   }
 
   /**
@@ -113,7 +124,7 @@ public final class DatasetLoader implements AutoCloseable {
           new CachedChunkSource(name, split, manifest, cache, reads, retryPolicy);
       return limits.fits(manifest.chunks())
           ? loadAll(chunks)
-          : new StreamedSplitData(chunks, split.items(), limits.streamedWindow(), fetchers);
+          : new StreamedSplitData(chunks, split.items(), limits.streamedWindow(), fetchers, files);
     }
 
     private SplitData loadAll(CachedChunkSource source) {

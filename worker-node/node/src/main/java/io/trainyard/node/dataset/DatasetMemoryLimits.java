@@ -32,7 +32,8 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
 
   /**
    * The number of chunks among which a streamed dataset is shuffled. With the next chunk, which is
-   * loaded ahead, they take no more memory than the largest dataset that is held completely.
+   * loaded ahead, they take no more memory than the largest dataset that is held completely, even
+   * if the disk has no space for them.
    */
   int streamedWindow() {
     if (heldBytes == 0) {

@@ -56,7 +56,7 @@ class DatasetLoaderIT {
     DatasetTable table = new DatasetTable(session);
     catalog = new DatasetCatalog(table, blobs);
     cache = new BlobCache(redis, blobs, meters);
-    source = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32));
+    source = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder);
     id = ingest(table, blobs);
   }
 
@@ -104,7 +104,8 @@ class DatasetLoaderIT {
 
   @Test
   void streamsADatasetAboveTheMemoryLimit() {
-    try (DatasetLoader small = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1))) {
+    try (DatasetLoader small =
+        new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1), folder)) {
       LoadedDataset loaded = small.load(id, (chunks, total) -> {});
 
       assertThat(loaded.training()).isInstanceOf(StreamedSplitData.class);

@@ -69,7 +69,7 @@ class MnistIngestIT {
       DatasetCatalog catalog, BlobCache cache, String id, RealServices services) {
     services.inRedis(commands -> commands.sync().flushall());
     try (DatasetLoader source =
-        new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32))) {
+        new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder)) {
       LoadedDataset cold = source.load(id, (chunks, total) -> {});
       int chunks = cold.manifest().chunks();
       assertThat(cold.reads().misses()).isEqualTo(chunks);

@@ -81,9 +81,10 @@ class StreamedTrainingIT {
 
   @Test
   void streamingGivesTheSameAccuracyAsTrainingInMemory() throws IOException {
-    try (DatasetLoader small = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1));
+    try (DatasetLoader small =
+            new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1), folder);
         DatasetLoader large =
-            new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32))) {
+            new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder)) {
       LoadedDataset streamed = small.load(id, (chunks, total) -> {});
       LoadedDataset held = large.load(id, (chunks, total) -> {});
 

@@ -76,7 +76,10 @@ class SteeringReplayIT {
       String dataset = store(table, blobs, cache);
       try (DatasetLoader data =
           new DatasetLoader(
-              new DatasetCatalog(table, blobs), cache, new DatasetMemoryLimits(1L << 30, 32))) {
+              new DatasetCatalog(table, blobs),
+              cache,
+              new DatasetMemoryLimits(1L << 30, 32),
+              folder)) {
         EngineTrainingBackend.TrainingResources resources =
             new EngineTrainingBackend.TrainingResources(
                 "worker-1",
