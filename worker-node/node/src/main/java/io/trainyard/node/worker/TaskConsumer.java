@@ -36,7 +36,15 @@ import org.slf4j.LoggerFactory;
  */
 final class TaskConsumer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TaskConsumer.class);
-  private static final Duration POLL = Duration.ofMillis(50);
+
+  /**
+   * A poll returns as soon as a task arrives; more polls would only take time from the training.
+   */
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** A poll does not return for a decision or for the first partitions. */
+  private static final Duration SHORT_POLL = Duration.ofMillis(50);
+
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   /** Long enough for a crashed process to restart before Kafka reassigns its partitions. */
@@ -89,7 +97,7 @@ final class TaskConsumer implements AutoCloseable {
     consumer.subscribe(List.of(Topics.TASKS.topicName()));
     while (!closed) {
       try {
-        consumer.poll(POLL).forEach(this::handle);
+        consumer.poll(pollTimeout()).forEach(this::handle);
         commitDecided();
         reportPartitions();
       } catch (WakeupException | InterruptException e) {
@@ -103,6 +111,10 @@ final class TaskConsumer implements AutoCloseable {
       }
     }
     consumer.close(CloseOptions.timeout(CLOSE_TIMEOUT));
+  }
+
+  private Duration pollTimeout() {
+    return partitions.isEmpty() || !consumer.paused().isEmpty() ? SHORT_POLL : POLL;
   }
 
   private void handle(ConsumerRecord<String, byte[]> record) {
