@@ -39,7 +39,7 @@ public final class Chunk {
   }
 
   /** The live array. */
-  byte[] raw() {
+  public byte[] raw() {
     return raw;
   }
 

@@ -43,6 +43,11 @@ public final class ChunkCodec {
     return chunkBytes / recordBytes();
   }
 
+  /** The size of every chunk except the last one. */
+  public int fullChunkBytes() {
+    return itemsPerChunk() * recordBytes();
+  }
+
   /** Receives the finished chunks, in order. */
   public interface ChunkConsumer {
     /** Receives a chunk and may keep its array. */
@@ -57,7 +62,7 @@ public final class ChunkCodec {
   public long pack(
       IndexedItems source, PrimitiveIterator.OfLong indices, ChunkConsumer chunkConsumer)
       throws IOException {
-    ByteBuffer chunk = ByteBuffer.allocate(itemsPerChunk() * recordBytes());
+    ByteBuffer chunk = ByteBuffer.allocate(fullChunkBytes());
     long packed = 0;
     while (indices.hasNext()) {
       long index = indices.nextLong();

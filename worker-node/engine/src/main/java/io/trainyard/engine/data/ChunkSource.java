@@ -9,6 +9,9 @@ public interface ChunkSource {
   /** Loads and validates one chunk. Blocking. */
   Chunk load(int index) throws IOException;
 
+  /** Takes back a chunk that is not read any more; {@link #load} may overwrite its array. */
+  default void recycle(Chunk chunk) {}
+
   /**
    * Wraps a source to report every loaded chunk, which shows progress while a window of chunks is
    * loaded.
@@ -27,6 +30,11 @@ public interface ChunkSource {
         Chunk chunk = source.load(index);
         loaded.run();
         return chunk;
+      }
+
+      @Override
+      public void recycle(Chunk chunk) {
+        source.recycle(chunk);
       }
     };
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ final class ChunkWindow implements AutoCloseable {
 
   private final int capacity;
   private final @Nullable TemporaryFiles files;
+  private final Consumer<Chunk> recycler;
   private final List<Chunk> heapChunks = new ArrayList<>();
   private final int[] firstItemOfHeapChunk;
   private @Nullable ChunkFile file;
@@ -29,10 +31,12 @@ final class ChunkWindow implements AutoCloseable {
   /**
    * @param capacity in chunks
    * @param files null to keep all chunks in the heap
+   * @param recycler receives each chunk once the window has no use for it
    */
-  ChunkWindow(int capacity, @Nullable TemporaryFiles files) {
+  ChunkWindow(int capacity, @Nullable TemporaryFiles files, Consumer<Chunk> recycler) {
     this.capacity = capacity;
     this.files = files;
+    this.recycler = recycler;
     this.firstItemOfHeapChunk = new int[capacity];
   }
 
@@ -47,6 +51,7 @@ final class ChunkWindow implements AutoCloseable {
   void add(Chunk chunk) {
     if (heapChunks.isEmpty() && writeToFile(chunk)) {
       itemsInFile += chunk.items();
+      recycler.accept(chunk);
     } else {
       firstItemOfHeapChunk[heapChunks.size()] = items;
       heapChunks.add(chunk);
@@ -86,6 +91,7 @@ final class ChunkWindow implements AutoCloseable {
 
   /** Keeps the file, so that the next chunks overwrite space that the window already has. */
   void clear() {
+    heapChunks.forEach(recycler);
     heapChunks.clear();
     chunks = 0;
     items = 0;

@@ -50,7 +50,7 @@ public final class StreamedSplitData implements SplitData {
   public ItemStream shuffled(long seed, int epoch) {
     int chunks = Math.min(window, source.chunks());
     // A single chunk passes through memory anyway.
-    ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null);
+    ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null, source::recycle);
     return WindowedItemStream.shuffled(source, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
   }
 

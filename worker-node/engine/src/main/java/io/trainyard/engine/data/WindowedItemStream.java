@@ -41,7 +41,7 @@ final class WindowedItemStream implements ItemStream {
   }
 
   static WindowedItemStream inOrder(ChunkSource source, Executor fetcher) {
-    return new WindowedItemStream(source, new ChunkWindow(1, null), fetcher, null);
+    return new WindowedItemStream(source, new ChunkWindow(1, null, source::recycle), fetcher, null);
   }
 
   @Override

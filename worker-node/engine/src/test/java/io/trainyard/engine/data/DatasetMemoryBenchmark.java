@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 /**
  * Measures one epoch of the data path for docs/performance.md, without stores and without a
  * network; run it by hand. The argument is a folder on the disk to measure. Prints the largest heap
- * that survived a garbage collection, and the items per second without these collections.
+ * that survived a garbage collection, and the items per second without these collections. Needs
+ * {@code -XX:MarkSweepDeadRatio=0}, without which a collection leaves some garbage in place.
  */
 final class DatasetMemoryBenchmark {
   private static final int MNIST_ITEMS = 60_000;
@@ -82,7 +83,7 @@ final class DatasetMemoryBenchmark {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  /** Each chunk is a new array, as it is when it comes from a store. */
+  /** Each chunk is a new array, so that the heap shows how many the stream keeps. */
   private final class BlankChunks implements ChunkSource {
     @Override
     public int chunks() {

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ class StreamedSplitDataTest {
 
   private final List<RandomAccessFile> opened = new ArrayList<>();
   private final List<WeakReference<Chunk>> loaded = new ArrayList<>();
+  private int recycled;
 
   @Test
   void keepsTheReleasedOrderInAFile() throws IOException {
@@ -70,6 +72,21 @@ class StreamedSplitDataTest {
 
       assertThat(loaded).hasSize(WINDOW + 1).filteredOn(chunk -> chunk.get() != null).hasSize(1);
     }
+  }
+
+  @Test
+  void recyclesEachShuffledChunkOnce() throws IOException {
+    read(open(bytes -> new SmallFile(45)));
+
+    assertThat(recycled).isEqualTo(loaded.size());
+  }
+
+  @Test
+  void recyclesEachChunkOnceWhenReadingInOrder() throws IOException {
+    SplitData data = new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run);
+
+    assertThat(read(data.inOrder())).isSorted().hasSize(ITEMS);
+    assertThat(recycled).isEqualTo(loaded.size());
   }
 
   @Test
@@ -179,6 +196,13 @@ class StreamedSplitDataTest {
       Chunk chunk = new Chunk(raw.array(), NumberFormat.FLOAT, 2);
       loaded.add(new WeakReference<>(chunk));
       return chunk;
+    }
+
+    /** Destroys the items, so that every test fails if a chunk is recycled too early. */
+    @Override
+    public void recycle(Chunk chunk) {
+      Arrays.fill(chunk.raw(), (byte) -1);
+      recycled++;
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +61,7 @@ public final class BlobCache {
       return join(pending).duplicate();
     }
     try {
-      CachedBlob blob = fetch(id);
+      CachedBlob blob = fetch(id, byte[]::new);
       result.complete(blob);
       return blob.duplicate();
     } catch (RuntimeException | Error e) {
@@ -70,6 +71,14 @@ public final class BlobCache {
     } finally {
       pendingReads.remove(id, result);
     }
+  }
+
+  /**
+   * Returns the raw bytes of a chunk in the array that it gets for their size. Shares no request
+   * with other readers, so the caller may overwrite the array later.
+   */
+  public CachedBlob readInto(String id, IntFunction<byte[]> arrays) {
+    return fetch(id, arrays);
   }
 
   private static CachedBlob join(CompletableFuture<CachedBlob> pending) {
@@ -92,17 +101,17 @@ public final class BlobCache {
     return redis.evict(id);
   }
 
-  private CachedBlob fetch(String id) {
-    Optional<CachedBlob> cached = fromRedis(id);
+  private CachedBlob fetch(String id, IntFunction<byte[]> arrays) {
+    Optional<CachedBlob> cached = fromRedis(id, arrays);
     if (cached.isPresent()) {
       hits.increment();
       return cached.get();
     }
     misses.increment();
-    return fromCassandra(id);
+    return fromCassandra(id, arrays);
   }
 
-  private Optional<CachedBlob> fromRedis(String id) {
+  private Optional<CachedBlob> fromRedis(String id, IntFunction<byte[]> arrays) {
     long start = System.nanoTime();
     Optional<byte[]> bytes = redis.get(id);
     if (bytes.isEmpty()) {
@@ -110,7 +119,7 @@ public final class BlobCache {
     }
     fromRedis.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     EncodedBlob blob = new EncodedBlob(id, BlobCompression.ZSTD, ByteBuffer.wrap(bytes.get()));
-    Optional<ByteBuffer> raw = raw(blob);
+    Optional<ByteBuffer> raw = raw(blob, arrays);
     if (raw.isEmpty()) {
       corrupt.increment();
       // The write to Redis may be skipped, and then the damaged value would stay for the next
@@ -126,7 +135,7 @@ public final class BlobCache {
                 whole, true, bytes.get().length, CompletableFuture.completedFuture(true)));
   }
 
-  private CachedBlob fromCassandra(String id) {
+  private CachedBlob fromCassandra(String id, IntFunction<byte[]> arrays) {
     long start = System.nanoTime();
     EncodedBlob blob =
         store
@@ -137,19 +146,19 @@ public final class BlobCache {
                         ErrorCode.DATASET_NOT_FOUND,
                         "Chunk %s is no longer stored.".formatted(id)));
     fromCassandra.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
-    Optional<ByteBuffer> raw = raw(blob);
+    Optional<ByteBuffer> raw = raw(blob, arrays);
     if (raw.isEmpty()) {
       blob = store.repair(id);
-      raw = raw(blob);
+      raw = raw(blob, arrays);
     }
     CompletableFuture<Boolean> inRedis = redis.put(id, Checksums.toArray(blob.bytes()));
     return new CachedBlob(raw.orElseThrow(), false, blob.bytes().remaining(), inRedis);
   }
 
-  private Optional<ByteBuffer> raw(EncodedBlob blob) {
+  private Optional<ByteBuffer> raw(EncodedBlob blob, IntFunction<byte[]> arrays) {
     long start = System.nanoTime();
     try {
-      return blob.raw();
+      return blob.raw(arrays);
     } finally {
       decoding.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     }

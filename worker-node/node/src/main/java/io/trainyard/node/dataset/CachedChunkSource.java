@@ -14,6 +14,7 @@ import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.CorruptBlobException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 
 /** Reads the chunks of one split through the cache and checks each. Safe for use by any thread. */
 final class CachedChunkSource implements ChunkSource {
@@ -23,6 +24,7 @@ final class CachedChunkSource implements ChunkSource {
   private final BlobCache cache;
   private final ChunkReadCounts readCounts;
   private final ChunkReadRetryPolicy retryPolicy;
+  private final ChunkArrayPool arrays;
 
   CachedChunkSource(
       String splitName,
@@ -37,6 +39,7 @@ final class CachedChunkSource implements ChunkSource {
     this.cache = cache;
     this.readCounts = readCounts;
     this.retryPolicy = retryPolicy;
+    this.arrays = new ChunkArrayPool(codec.fullChunkBytes());
   }
 
   static ChunkCodec codecOf(DatasetManifest manifest) {
@@ -53,7 +56,7 @@ final class CachedChunkSource implements ChunkSource {
   @Override
   public Chunk load(int index) throws IOException {
     try {
-      return get(index);
+      return read(index, id -> cache.readInto(id, arrays::take));
     } catch (CorruptDatasetException e) {
       throw e;
     } catch (TrainyardException e) {
@@ -61,10 +64,20 @@ final class CachedChunkSource implements ChunkSource {
     }
   }
 
+  @Override
+  public void recycle(Chunk chunk) {
+    arrays.giveBack(chunk.raw());
+  }
+
+  /** A chunk that other readers may share, so it must not be recycled. */
   Chunk get(int index) {
+    return read(index, cache::read);
+  }
+
+  private Chunk read(int index, Function<String, CachedBlob> blobs) {
     String id = ids.get(index);
     try {
-      CachedBlob blob = retryPolicy.call(() -> cache.read(id));
+      CachedBlob blob = retryPolicy.call(() -> blobs.apply(id));
       readCounts.add(blob.hit());
       return codec.unpack(Checksums.toArray(blob.raw()));
     } catch (CorruptBlobException | CorruptChunkException e) {

@@ -3,6 +3,7 @@ package io.trainyard.node.store;
 import com.github.luben.zstd.Zstd;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** How the bytes of a blob are encoded in Cassandra. */
 public enum BlobCompression {
@@ -14,7 +15,7 @@ public enum BlobCompression {
     }
 
     @Override
-    Optional<ByteBuffer> decode(ByteBuffer stored) {
+    Optional<ByteBuffer> decode(ByteBuffer stored, IntFunction<byte[]> arrays) {
       return Optional.of(stored.asReadOnlyBuffer());
     }
   },
@@ -27,13 +28,13 @@ public enum BlobCompression {
     }
 
     @Override
-    Optional<ByteBuffer> decode(ByteBuffer stored) {
+    Optional<ByteBuffer> decode(ByteBuffer stored, IntFunction<byte[]> arrays) {
       byte[] from = Checksums.toArray(stored);
       long size = Zstd.getFrameContentSize(from, 0, from.length, false);
       if (size < 0 || size > MAX_RAW_BYTES) {
         return Optional.empty();
       }
-      byte[] raw = new byte[(int) size];
+      byte[] raw = arrays.apply((int) size);
       long read = Zstd.decompressByteArray(raw, 0, raw.length, from, 0, from.length);
       return Zstd.isError(read) || read != size
           ? Optional.empty()
@@ -50,5 +51,10 @@ public enum BlobCompression {
   abstract ByteBuffer encode(ByteBuffer raw);
 
   /** The raw bytes; empty if the stored bytes cannot be decoded. */
-  abstract Optional<ByteBuffer> decode(ByteBuffer stored);
+  Optional<ByteBuffer> decode(ByteBuffer stored) {
+    return decode(stored, byte[]::new);
+  }
+
+  /** The same; if it needs an array, it overwrites the one that it gets for the size. */
+  abstract Optional<ByteBuffer> decode(ByteBuffer stored, IntFunction<byte[]> arrays);
 }

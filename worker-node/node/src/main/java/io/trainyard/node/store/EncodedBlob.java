@@ -2,6 +2,7 @@ package io.trainyard.node.store;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * The stored bytes of a blob.
@@ -13,6 +14,11 @@ public record EncodedBlob(String id, BlobCompression codec, ByteBuffer bytes) {
 
   /** The raw bytes; empty if they do not match the id. */
   public Optional<ByteBuffer> raw() {
-    return codec.decode(bytes).filter(raw -> Checksums.sha256(raw).equals(id));
+    return raw(byte[]::new);
+  }
+
+  /** The same; decompresses into the array that it gets for the size. */
+  public Optional<ByteBuffer> raw(IntFunction<byte[]> arrays) {
+    return codec.decode(bytes, arrays).filter(raw -> Checksums.sha256(raw).equals(id));
   }
 }

@@ -7,7 +7,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.data.Batch;
 import io.trainyard.engine.data.InMemorySplitData;
+import io.trainyard.engine.data.ItemStream;
+import io.trainyard.engine.data.SplitData;
 import io.trainyard.engine.data.StreamedSplitData;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
@@ -23,8 +26,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +117,32 @@ class DatasetLoaderIT {
       assertThat(loaded.reads().misses()).isZero();
       assertThat(loaded.training().items()).isEqualTo(loaded.manifest().training().items());
     }
+  }
+
+  @Test
+  void streamsTheSameItemsAsItHoldsAlthoughItReusesArrays() throws IOException {
+    List<Integer> held = itemHashes(source.load(id, (chunks, total) -> {}).training().inOrder());
+    Path temporary = folder.resolve("temporary");
+    try (DatasetLoader small =
+        new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 2), temporary)) {
+      SplitData streamed = small.load(id, (chunks, total) -> {}).training();
+
+      assertThat(itemHashes(streamed.inOrder())).isEqualTo(held);
+      assertThat(itemHashes(streamed.shuffled(7, 1)).stream().sorted().toList())
+          .isEqualTo(held.stream().sorted().toList());
+      assertThat(temporary).isEmptyDirectory();
+    }
+  }
+
+  private static List<Integer> itemHashes(ItemStream stream) throws IOException {
+    List<Integer> hashes = new ArrayList<>();
+    Batch batch = new Batch(1, IntStream.range(0, 28 * 28).toArray());
+    try (stream) {
+      while (stream.next(batch)) {
+        hashes.add(31 * Arrays.hashCode(batch.features()) + batch.labels()[0]);
+      }
+    }
+    return hashes;
   }
 
   @Test

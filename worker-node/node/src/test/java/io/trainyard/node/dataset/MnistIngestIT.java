@@ -65,7 +65,7 @@ class MnistIngestIT {
     }
   }
 
-  private static void readsColdThenWarm(
+  private void readsColdThenWarm(
       DatasetCatalog catalog, BlobCache cache, String id, RealServices services) {
     services.inRedis(commands -> commands.sync().flushall());
     try (DatasetLoader source =
