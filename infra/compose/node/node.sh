@@ -1,7 +1,7 @@
 #!/bin/bash
 # Starts a node with the same JVM flags as in a local cluster; a test compares them. TRAINYARD_* variables hold the
 # settings, and NODE_JAVA_OPTS more JVM flags.
-set -euo pipefail
+set -efuo pipefail
 
 role=worker
 previous=
@@ -61,7 +61,8 @@ if [ "$role" = master ]; then
   flags+=(-XX:TieredStopAtLevel=1 -Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)
 else
   flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m -Xmx640m -Dorg.bytedeco.javacpp.maxbytes=1536m)
-  flags+=(--add-modules=jdk.incubator.vector)
+  flags+=(-XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:CompileCommand=quiet)
+  flags+=(-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05 --add-modules=jdk.incubator.vector)
 fi
 
 # shellcheck disable=SC2086 # may hold several flags

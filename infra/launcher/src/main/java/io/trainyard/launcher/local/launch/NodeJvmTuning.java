@@ -67,6 +67,12 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         // The size of a node's classes. From the default size, each increase is a full collection.
         "-XX:MetaspaceSize=96m",
         "-XX:MaxDirectMemorySize=256m",
+        // The optimising compiler would take a sixth of a core from the first runs, mostly for code
+        // that gains nothing. Vectors need it, so their code keeps about the usual thresholds.
+        "-XX:Tier4InvocationThreshold=100000",
+        "-XX:Tier4CompileThreshold=200000",
+        "-XX:CompileCommand=quiet",
+        "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
         "--add-modules=jdk.incubator.vector",
         "-Dorg.bytedeco.javacpp.maxbytes=1536m",
         "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
