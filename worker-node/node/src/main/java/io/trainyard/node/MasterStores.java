@@ -26,11 +26,14 @@ import io.trainyard.node.master.predict.PredictionService;
 import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.messaging.AuditJournalReader;
 import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.node.messaging.TopicRetention;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.store.BlobGarbageCollector;
+import io.trainyard.node.store.BlobRetention;
 import io.trainyard.node.store.DatasetTable;
+import io.trainyard.node.store.DroppedCheckpoints;
 import io.trainyard.node.store.MissingReplicaRepair;
 import io.trainyard.node.store.ReplicationReport;
 import io.trainyard.node.store.RunHistory;
@@ -56,7 +59,9 @@ final class MasterStores {
   private final RunHistory runHistory;
   private final SampledMetrics sampledMetrics;
   private final DatasetCatalog catalog;
+  private final DroppedCheckpoints droppedCheckpoints = new DroppedCheckpoints();
 
+  /** Call before the replay, which shows the checkpoints that were dropped before this start. */
   MasterStores(NodeConfig config, NodeResources nodeResources, NodeInfrastructure shared) {
     this.config = config;
     this.nodeResources = nodeResources;
@@ -64,6 +69,7 @@ final class MasterStores {
     this.runHistory = new RunHistory(shared.cassandra());
     this.sampledMetrics = new SampledMetrics(runHistory, this::counting, this::isRemoved);
     this.catalog = new DatasetCatalog(new DatasetTable(shared.cassandra()), shared.blobs());
+    shared.journal().listen(new DroppedCheckpointFinder(droppedCheckpoints));
   }
 
   /**
@@ -127,8 +133,10 @@ final class MasterStores {
         System::nanoTime);
   }
 
-  /** Starts to repair missing replicas, delete unreferenced blobs and expire uploads. */
+  /** Starts to repair missing replicas, and to delete data that has expired. */
   void startMaintenance(DatasetsService datasets) {
+    Duration deletedRuns = Duration.ofMinutes(config.retention().deletedRunMinutes());
+    BlobRetention retention = new BlobRetention(droppedCheckpoints, this::isRemoved, deletedRuns);
     StoreMaintenance maintenance =
         new StoreMaintenance(
             new MissingReplicaRepair(
@@ -139,9 +147,10 @@ final class MasterStores {
                 shared.meters(),
                 System::nanoTime),
             new BlobGarbageCollector(
-                shared.blobs(), referencedBlobs(), shared.clock(), shared.meters()),
-            datasets.uploads()::discardExpired);
-    nodeResources.closeLater("store maintenance", maintenance).start();
+                shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
+            datasets.uploads()::discardExpired,
+ new TopicRetention(shared.clients(), config.retention().topicMinutes().map(Duration::ofMinutes)));
+    nodeResources.closeLater("store maintenance", maintenance).start(deletedRuns);
   }
 
   private List<Supplier<Set<String>>> referencedBlobs() {

@@ -1,16 +1,19 @@
 package io.trainyard.node;
 
 import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.node.messaging.TopicRetention;
 import io.trainyard.node.store.BlobGarbageCollector;
 import io.trainyard.node.store.MissingReplicaRepair;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Maintains Cassandra's data on a single background thread: repairs missing replicas, deletes
- * unreferenced blobs and expires unpublished uploads.
+ * Maintains the stored data on a single background thread: repairs missing replicas, deletes
+ * unreferenced blobs, expires unpublished uploads and sets the retention of topics.
  */
 final class StoreMaintenance implements AutoCloseable {
   private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(2);
@@ -19,26 +22,37 @@ final class StoreMaintenance implements AutoCloseable {
   private static final Duration FIRST_COLLECTION_DELAY = Duration.ofMinutes(5);
 
   private static final Duration COLLECTION_INTERVAL = Duration.ofHours(1);
+  private static final Duration DROPPED_CHECKPOINTS_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration TOPIC_RETENTION_INTERVAL = Duration.ofMinutes(1);
   private static final Duration UPLOAD_EXPIRY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final MissingReplicaRepair replicaRepair;
   private final BlobGarbageCollector collector;
   private final Runnable expireUploads;
+  private final TopicRetention topicRetention;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           task -> NamedThreads.daemon("store-maintenance", task));
 
   StoreMaintenance(
-      MissingReplicaRepair replicaRepair, BlobGarbageCollector collector, Runnable expireUploads) {
+      MissingReplicaRepair replicaRepair, BlobGarbageCollector collector, Runnable expireUploads, TopicRetention topicRetention) {
     this.replicaRepair = replicaRepair;
     this.collector = collector;
     this.expireUploads = expireUploads;
+    this.topicRetention = topicRetention;
   }
 
-  void start() {
+  /**
+   * @param deletedRunRetention a short one makes the collections more frequent
+   */
+  void start(Duration deletedRunRetention) {
+    Duration collectionInterval =
+        Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
     repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair::tick);
-    repeat(FIRST_COLLECTION_DELAY, COLLECTION_INTERVAL, collector::tick);
+    repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
+    repeat(DROPPED_CHECKPOINTS_INTERVAL, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
+    repeat(TOPIC_RETENTION_INTERVAL, TOPIC_RETENTION_INTERVAL, topicRetention::tick);
     repeat(UPLOAD_EXPIRY_INTERVAL, UPLOAD_EXPIRY_INTERVAL, expireUploads);
   }
 

@@ -84,7 +84,7 @@ public final class Auditor implements Audits {
     new RegistryComparison(current, replayed).report(findings);
     List<WaitingRun> waiting =
         new RunReasonCheck(replayed, sources.reasons(), clock.instant()).check(findings, longest);
-    StoredBlobCheck blobs = new StoredBlobCheck(sources.verifier());
+    StoredBlobCheck blobs = new StoredBlobCheck(sources.verifier(), sources.currentRegistry());
     blobs.verify(replayed, findings);
     int underReplicated = sources.underReplicatedBlobs().getAsInt();
     int unreferenced = sources.unreferencedBlobs().getAsInt();

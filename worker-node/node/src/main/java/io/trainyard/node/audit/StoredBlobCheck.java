@@ -3,24 +3,28 @@ package io.trainyard.node.audit;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.node.audit.AuditFindings.Invariant;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunBlobIds;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.store.CorruptBlobException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Verifies each run's current checkpoint and model in the store. The store keeps unused blobs for a
- * day, so changes during the audit cause no false violations. Blocking; for one thread and one
+ * Verifies each run's current checkpoint and model in the store. A blob that runs have stopped
+ * using during the audit may be deleted already, which is no violation. Blocking; for one thread and one
  * audit.
  */
 final class StoredBlobCheck {
   private final Auditor.BlobVerifier verifier;
+  private final Supplier<RunRegistry> currentRegistry;
   private final Set<String> verifiedCheckpoints = new HashSet<>();
   private final Set<String> verifiedModels = new HashSet<>();
 
-  StoredBlobCheck(Auditor.BlobVerifier verifier) {
+  StoredBlobCheck(Auditor.BlobVerifier verifier, Supplier<RunRegistry> currentRegistry) {
     this.verifier = verifier;
+    this.currentRegistry = currentRegistry;
   }
 
   void verify(RunRegistry registry, AuditFindings findings) {
@@ -41,7 +45,9 @@ final class StoredBlobCheck {
       verifier.verify(id);
       verified.add(id);
     } catch (CorruptBlobException e) {
+      if (currentRegistry.get().find(run.id()).stream().flatMap(RunBlobIds::of).anyMatch(id::equals)) {
       findings.add(Invariant.I4, run.id(), "Its " + kind + " cannot be used: " + e.getMessage());
+      }
     }
   }
 

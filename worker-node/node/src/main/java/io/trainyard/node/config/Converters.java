@@ -28,6 +28,14 @@ final class Converters {
     }
   }
 
+  /** From 10 minutes, which outlast the restart of a service, to a week. */
+  public static final class RetentionMinutes implements Converter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      return (int) wholeNumber(text, 10, 7 * 24 * 60);
+    }
+  }
+
   /** A size of at least 1 byte. */
   public static final class PositiveByteCount implements Converter<Long> {
     @Override

@@ -60,6 +60,8 @@ public interface NodeConfig {
 
   Mnist mnist();
 
+  Retention retention();
+
   /** The node's web server. */
   interface Http {
     /** The address to listen on. */
@@ -160,6 +162,18 @@ public interface NodeConfig {
     @WithDefault("32")
     @WithConverter(Converters.PositiveCount.class)
     int windowChunks();
+  }
+
+  /** How long a master lets the cluster keep data that it no longer needs. */
+  interface Retention {
+    /** How long the model and the checkpoint of a deleted run stay in Cassandra. */
+    @WithDefault("1440")
+    @WithConverter(Converters.RetentionMinutes.class)
+    int deletedRunMinutes();
+
+    /** The longest retention of Kafka's topics other than the journal. */
+    @WithConverter(Converters.RetentionMinutes.class)
+    Optional<Integer> topicMinutes();
   }
 
   /** The download of MNIST, which a master uses if no folder contains it. */

@@ -158,7 +158,7 @@ public final class TopicSetup {
     settings.put("min.insync.replicas", copies == MAX_REPLICAS ? "2" : "1");
     settings.put("message.timestamp.type", "LogAppendTime");
     settings.put("unclean.leader.election.enable", "false");
-    settings.put("retention.ms", Long.toString(topic.retention().toMillis()));
+    settings.putAll(TopicRetention.settingsOf(topic));
     settings.put("retention.bytes", "-1");
     settings.put("cleanup.policy", "delete");
     settings.put("max.message.bytes", Integer.toString(KafkaClients.MAX_RECORD_BYTES));
@@ -185,7 +185,7 @@ public final class TopicSetup {
     }
   }
 
-  private static <T> T get(@Nullable KafkaFuture<T> future)
+  static <T> T get(@Nullable KafkaFuture<T> future)
       throws ExecutionException, InterruptedException, TimeoutException {
     return Objects.requireNonNull(future).get(CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -14,7 +14,8 @@ public final class RunBlobIds {
     return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
   }
 
-  private static Stream<String> of(Run run) {
+  /** Ids of the model and the checkpoints that one run needs. */
+  public static Stream<String> of(Run run) {
     Stream<String> kept = run.checkpoints().kept().stream().map(Checkpoint::blobId);
     Checkpoint startFrom = run.submission().startFrom();
     Stream<String> begin =

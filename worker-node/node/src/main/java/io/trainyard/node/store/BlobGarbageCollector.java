@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes blobs that have had no reference for a day. Runs only on the master and only with a
+ * Deletes blobs that have had no reference for their {@link BlobRetention}. Runs only on the master and only with a
  * quorum. Deletes with the timestamp of what it read, so newer writes survive. One thread calls
- * {@link #tick}, which blocks.
+ * the methods, which block.
  */
 public final class BlobGarbageCollector {
   private static final Logger log = LoggerFactory.getLogger(BlobGarbageCollector.class);
@@ -28,6 +29,7 @@ public final class BlobGarbageCollector {
   private final BlobTable blobTable;
   private final BlobPartTable partTable;
   private final List<Supplier<Set<String>>> references;
+  private final BlobRetention retention;
   private final Clock clock;
   private final Counter markedCounter;
   private final Counter deletedCounter;
@@ -39,10 +41,11 @@ public final class BlobGarbageCollector {
    *     deleted
    */
   public BlobGarbageCollector(
-      BlobStore blobs, List<Supplier<Set<String>>> references, Clock clock, MeterRegistry meters) {
+      BlobStore blobs, List<Supplier<Set<String>>> references, BlobRetention retention, Clock clock, MeterRegistry meters) {
     this.blobTable = blobs.blobTable();
     this.partTable = blobs.partTable();
     this.references = List.copyOf(references);
+    this.retention = retention;
     this.clock = clock;
     this.markedCounter =
         meters.counter(MetricNames.BLOBS_COLLECTED, MetricNames.OUTCOME, "noticed");
@@ -51,10 +54,19 @@ public final class BlobGarbageCollector {
     this.unmarkedCounter = meters.counter(MetricNames.BLOBS_COLLECTED, MetricNames.OUTCOME, "kept");
   }
 
-  /** Runs once. Does nothing if there is no quorum or the references are not known. */
+  /** Looks at all blobs. Does nothing if there is no quorum or the references are not known. */
   public void tick() {
+    postponeOnFailure(this::collectAll);
+  }
+
+  /** Like {@link #tick}, but reads only the records of dropped checkpoints, so it can run often. */
+  public void tickDroppedCheckpoints() {
+    postponeOnFailure(this::collectDropped);
+  }
+
+  private static void postponeOnFailure(Runnable collection) {
     try {
-      collect();
+      collection.run();
     } catch (TrainyardException e) {
       log.atInfo()
           .addKeyValue("why", String.valueOf(e.getMessage()))
@@ -62,14 +74,11 @@ public final class BlobGarbageCollector {
     }
   }
 
-  private void collect() {
+  private void collectAll() {
     Instant now = clock.instant();
     List<String> withParts = runs++ % PARTS_SCAN_EVERY == 0 ? partTable.ids() : List.of();
     List<TimestampedBlobRecord> blobs = blobTable.allWithQuorum();
-    GarbageCollectionPlan plan = GarbageCollectionPlan.of(blobs, referencedIds(references), now);
-    plan.mark().forEach(version -> mark(version, now));
-    plan.unmark().forEach(version -> unmark(version, now));
-    plan.delete().forEach(version -> delete(version, now));
+    GarbageCollectionPlan plan = collect(blobs, now);
     deletePartsWithoutRecord(withParts, blobs, now);
     if (!plan.mark().isEmpty() || !plan.delete().isEmpty()) {
       log.atInfo()
@@ -78,6 +87,29 @@ public final class BlobGarbageCollector {
           .addKeyValue("deleted", plan.delete().size())
           .log("Garbage collection of blobs ran");
     }
+  }
+
+  private void collectDropped() {
+    Instant now = clock.instant();
+    List<TimestampedBlobRecord> stored = new ArrayList<>();
+    for (String id : retention.dropped().ids()) {
+      blobTable
+          .findWithQuorum(id)
+          .filter(version -> retention.isDropped(version.blob()))
+          .ifPresentOrElse(stored::add, () -> retention.dropped().remove(id));
+    }
+    if (!stored.isEmpty()) {
+      collect(stored, now);
+    }
+  }
+
+  private GarbageCollectionPlan collect(List<TimestampedBlobRecord> blobs, Instant now) {
+    GarbageCollectionPlan plan =
+        GarbageCollectionPlan.of(blobs, referencedIds(references), retention, now);
+    plan.mark().forEach(version -> mark(version, now));
+    plan.unmark().forEach(version -> unmark(version, now));
+    plan.delete().forEach(version -> delete(version, now));
+    return plan;
   }
 
   static Set<String> referencedIds(List<Supplier<Set<String>>> references) {
@@ -99,7 +131,7 @@ public final class BlobGarbageCollector {
   private void delete(TimestampedBlobRecord version, Instant now) {
     String id = version.blob().id();
     Optional<TimestampedBlobRecord> current =
-        blobTable.findWithQuorum(id).filter(found -> GarbageCollectionPlan.isExpired(found, now));
+        blobTable.findWithQuorum(id).filter(found -> GarbageCollectionPlan.isExpired(found, retention, now));
     if (current.isEmpty()) {
       return;
     }
@@ -118,7 +150,7 @@ public final class BlobGarbageCollector {
     for (String id : withParts) {
       if (!rows.contains(id)) {
         long newest = partTable.newestWriteTime(id);
-        if (newest < TimestampedBlobRecord.toMicros(now.minus(GarbageCollectionPlan.RETENTION))) {
+        if (newest < TimestampedBlobRecord.toMicros(now.minus(BlobRetention.USUAL.untilDeletion()))) {
           partTable.deleteWrittenUntil(id, newest);
           deletedCounter.increment();
         }

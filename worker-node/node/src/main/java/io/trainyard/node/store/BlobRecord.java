@@ -27,6 +27,12 @@ public record BlobRecord(
     attributes = Map.copyOf(attributes);
   }
 
+  /** The run that stored a model or checkpoint, or for which it was imported. */
+  static final String RUN = "run";
+
+  /** The attempt that stored a model or checkpoint; an imported one has none. */
+  static final String ATTEMPT = "attempt";
+
   /** When the garbage collector first found no reference to the blob; a put() removes this. */
   static final String UNREFERENCED_SINCE = "unnamed_since";
 
@@ -49,7 +55,7 @@ public record BlobRecord(
   /** Describes the blob for people, with its run or datasets if they are known. */
   String describe() {
     String what = "%s %.12s".formatted(kind.name().toLowerCase(Locale.ROOT), id);
-    String run = attributes.get("run");
+    String run = attributes.get(RUN);
     String datasets = attributes.getOrDefault(REFERENCED_BY, attributes.getOrDefault("name", ""));
     if (run != null) {
       return what + " of run " + run;

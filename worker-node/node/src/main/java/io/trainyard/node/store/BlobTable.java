@@ -20,6 +20,7 @@ final class BlobTable {
       "SELECT id, kind, codec, raw_bytes, stored_bytes, parts, under_replicated, stored_at,"
           + " attributes, writetime(stored_at) AS written_at FROM trainyard.blobs";
   private static final String SELECT = SELECT_ALL + " WHERE id = ?";
+  private static final String SELECT_SLICE = SELECT_ALL + " WHERE token(id) > ? AND token(id) <= ?";
   private static final String CLEAR_UNDER_REPLICATED =
       "UPDATE trainyard.blobs USING TIMESTAMP ? SET under_replicated = false WHERE id = ?";
   private static final String SET_ATTRIBUTE =
@@ -109,7 +110,7 @@ final class BlobTable {
 
   /** Reads all rows, which are small, from a quorum; throws without one. */
   List<TimestampedBlobRecord> allWithQuorum() {
-    return session.readWithQuorum(session.bind(SELECT_ALL)).stream()
+    return TokenSlices.readAll((from, to) -> session.readWithQuorum(session.bind(SELECT_SLICE, from, to))).stream()
         .flatMap(row -> fromRow(row).stream())
         .toList();
   }

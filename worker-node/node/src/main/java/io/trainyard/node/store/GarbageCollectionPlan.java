@@ -9,21 +9,16 @@ import java.util.Set;
 
 /**
  * What the garbage collector does with each blob. A blob without a reference is marked, and deleted
- * if it was neither referenced nor stored again for a day after that. Immutable.
+ * if it was neither referenced nor stored again for its {@link BlobRetention} after that. Immutable.
  *
  * @param mark blobs that have no reference now
- * @param delete blobs that have had no reference for a day
+ * @param delete blobs that have had no reference for long enough
  * @param unmark marked blobs that are referenced again
  */
 record GarbageCollectionPlan(
     List<TimestampedBlobRecord> mark,
     List<TimestampedBlobRecord> delete,
     List<TimestampedBlobRecord> unmark) {
-  /** Time between storing a blob and referencing it. */
-  static final Duration GRACE_PERIOD = Duration.ofHours(1);
-
-  static final Duration RETENTION = Duration.ofHours(24);
-
   GarbageCollectionPlan {
     mark = List.copyOf(mark);
     delete = List.copyOf(delete);
@@ -34,7 +29,7 @@ record GarbageCollectionPlan(
    * @param referenced ids that are referenced, collected after the blobs were listed
    */
   static GarbageCollectionPlan of(
-      Collection<TimestampedBlobRecord> blobs, Set<String> referenced, Instant now) {
+      Collection<TimestampedBlobRecord> blobs, Set<String> referenced, BlobRetention retention, Instant now) {
     List<TimestampedBlobRecord> mark = new ArrayList<>();
     List<TimestampedBlobRecord> delete = new ArrayList<>();
     List<TimestampedBlobRecord> unmark = new ArrayList<>();
@@ -45,10 +40,10 @@ record GarbageCollectionPlan(
           unmark.add(version);
         }
       } else if (!marked) {
-        if (hasPassed(version.blob().storedAt(), GRACE_PERIOD, now)) {
+        if (hasPassed(version.blob().storedAt(), retention.of(version.blob()).untilMark(), now)) {
           mark.add(version);
         }
-      } else if (isExpired(version, now)) {
+      } else if (isExpired(version, retention, now)) {
         delete.add(version);
       }
     }
@@ -56,9 +51,10 @@ record GarbageCollectionPlan(
   }
 
   /** Whether a marked blob has had no reference for long enough. */
-  static boolean isExpired(TimestampedBlobRecord version, Instant now) {
-    return version.unreferencedSince().filter(since -> hasPassed(since, RETENTION, now)).isPresent()
-        && hasPassed(version.blob().storedAt(), RETENTION, now);
+  static boolean isExpired(TimestampedBlobRecord version, BlobRetention retention, Instant now) {
+    Duration delay = retention.of(version.blob()).untilDeletion();
+    return version.unreferencedSince().filter(since -> hasPassed(since, delay, now)).isPresent()
+        && hasPassed(version.blob().storedAt(), delay, now);
   }
 
   private static boolean hasPassed(Instant begin, Duration time, Instant now) {

@@ -24,7 +24,7 @@ public final class UnreferencedBlobCounter {
 
   /** Counts those stored over a day ago; throws CASSANDRA_UNAVAILABLE without a quorum. */
   public int count() {
-    Instant yesterday = clock.instant().minus(GarbageCollectionPlan.RETENTION);
+    Instant yesterday = clock.instant().minus(BlobRetention.USUAL.untilDeletion());
     // Lists the blobs first, so that the list has none that are stored but not yet referenced.
     List<TimestampedBlobRecord> old =
         blobTable.allWithQuorum().stream()

@@ -143,6 +143,26 @@ class AuditorTest {
   }
 
   @Test
+  void checkpointThatItsRunDroppedDuringTheAuditMayBeGone() {
+    learning("a").learning("b");
+    Auditor.BlobVerifier slowVerifier =
+        blob -> {
+          append(new Succeeded("a", 1, OWNER, RunScenario.result()));
+          throw new CorruptBlobException(blob, "it is not there");
+        };
+    Auditor auditor =
+        new Auditor(
+            new Auditor.AuditSources(
+                this::replayed, this::replay, slowVerifier, (run, b) -> reason, () -> 0, () -> 0),
+            Clock.fixed(NOON, ZoneOffset.UTC),
+            () -> 0);
+
+    assertThat(auditor.audit(Duration.ofMinutes(10)).violations())
+        .extracting(Violation::invariant, Violation::runId)
+        .containsExactly(tuple("I4", "b"));
+  }
+
+  @Test
   void registryThatDiffersFromTheJournalIsAViolation() {
     submitted("a").submitted("b");
     List<JournalEntry> whole = List.copyOf(journal);

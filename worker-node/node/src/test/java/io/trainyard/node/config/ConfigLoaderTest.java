@@ -49,6 +49,8 @@ class ConfigLoaderTest {
     assertThat(config.master().urls()).containsExactly(URI.create("http://127.0.0.1:5000"));
     assertThat(config.worker().heldBytes()).isEmpty();
     assertThat(config.worker().windowChunks()).isEqualTo(32);
+    assertThat(config.retention().deletedRunMinutes()).isEqualTo(1440);
+    assertThat(config.retention().topicMinutes()).isEmpty();
     assertThat(config.mnist().mirrors())
         .containsExactly(
             URI.create("https://storage.googleapis.com/cvdf-datasets/mnist/"),
@@ -89,6 +91,8 @@ class ConfigLoaderTest {
     environment.put("TRAINYARD_MASTER_URLS", "http://m1:5000,http://m2:5000");
     environment.put("TRAINYARD_WORKER_HELD_BYTES", "0");
     environment.put("TRAINYARD_WORKER_WINDOW_CHUNKS", "2");
+    environment.put("TRAINYARD_RETENTION_DELETED_RUN_MINUTES", "10");
+    environment.put("TRAINYARD_RETENTION_TOPIC_MINUTES", "15");
     environment.put("TRAINYARD_MNIST_MIRRORS", "http://mirror.example/a,https://b.example/mnist/");
     assertThat(environment.keySet()).isEqualTo(new SettingNames().byEnvironment().keySet());
 
@@ -110,6 +114,8 @@ class ConfigLoaderTest {
     assertThat(config.http().curlHeaderFile()).contains("secrets/auth-header");
     assertThat(config.http().uploadMaxBytes()).isEqualTo(1000);
     assertThat(config.http().maxStreams()).isEqualTo(7);
+    assertThat(config.retention().deletedRunMinutes()).isEqualTo(10);
+    assertThat(config.retention().topicMinutes()).contains(15);
     assertThat(HostPort.join(config.kafka().bootstrap())).isEqualTo("k1:9092,k2:9093");
     assertThat(config.kafka().advertised().map(HostPort::join)).contains("localhost:9092");
     assertThat(config.cassandra().contactPoints())
@@ -172,6 +178,8 @@ class ConfigLoaderTest {
         "trainyard.http.advertised-url|yard:8000|http://",
         "trainyard.http.upload-max-bytes|0|whole number",
         "trainyard.http.max-streams|many|whole number",
+        "trainyard.retention.deleted-run-minutes|9|from 10 to 10080",
+        "trainyard.retention.topic-minutes|0|from 10 to 10080",
         "trainyard.kafka.bootstrap|broker|host:port",
         "trainyard.kafka.advertised|broker|host:port",
         "trainyard.cassandra.contact-points|127.0.0.1:x|host:port",

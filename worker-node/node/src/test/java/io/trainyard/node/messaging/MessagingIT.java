@@ -47,7 +47,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -67,6 +69,7 @@ import org.slf4j.LoggerFactory;
 class MessagingIT {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final int OUTAGE = 100;
+  private static final long WEEK = Duration.ofDays(7).toMinutes();
 
   @TempDir static Path home;
   private static KafkaTestBroker kafka;
@@ -103,10 +106,7 @@ class MessagingIT {
       }
       both.forEach(CompletableFuture::join);
 
-      ConfigResource journal =
-          new ConfigResource(ConfigResource.Type.TOPIC, Topics.JOURNAL.topicName());
-      Config config =
-          Objects.requireNonNull(admin.describeConfigs(List.of(journal)).all().get().get(journal));
+      Config config = config(admin, Topics.JOURNAL);
       assertThat(config.get("message.timestamp.type").value()).isEqualTo("LogAppendTime");
       assertThat(config.get("retention.ms").value()).isEqualTo("-1");
       assertThat(config.get("flush.messages").value()).isEqualTo("1");
@@ -127,6 +127,77 @@ class MessagingIT {
           .hasMessageStartingWith(
               "The Kafka brokers belong to another cluster (id " + id + ") than this node");
     }
+  }
+
+  @Test
+  @Order(2)
+  void newTopicsHaveFourSegmentsInTheirRetention() throws Exception {
+    try (Admin admin = kafka.clients().admin("new")) {
+      assertThat(retentionAndSegment(admin, Topics.HEARTBEATS)).containsExactly(60L, 15L);
+      assertThat(retentionAndSegment(admin, Topics.TASKS)).containsExactly(WEEK, WEEK / 4);
+    }
+  }
+
+  @Test
+  @Order(4)
+  void existingTopicsGetShorterSegmentsAndKeepTheRetentionThatAnOperatorHasSet() throws Exception {
+    try (Admin admin = kafka.clients().admin("old")) {
+      configure(admin, Topics.HEARTBEATS, 60, WEEK);
+      configure(admin, Topics.METRICS, 120, WEEK);
+
+      new TopicRetention(kafka.clients(), Optional.empty()).tick();
+
+      awaitRetentionAndSegment(admin, Topics.HEARTBEATS, 60, 15);
+      awaitRetentionAndSegment(admin, Topics.METRICS, 120, 30);
+    }
+  }
+
+  @Test
+  @Order(5)
+  void aLimitShortensTheRetentionOfAllTopicsButTheJournal() throws Exception {
+    try (Admin admin = kafka.clients().admin("limit")) {
+      new TopicRetention(kafka.clients(), Optional.of(Duration.ofMinutes(80))).tick();
+
+      awaitRetentionAndSegment(admin, Topics.LOGS, 80, 20);
+      awaitRetentionAndSegment(admin, Topics.HEARTBEATS, 60, 15);
+      assertThat(config(admin, Topics.JOURNAL).get("retention.ms").value()).isEqualTo("-1");
+    }
+  }
+
+  private static void configure(Admin admin, Topics topic, long retention, long segment)
+      throws Exception {
+    List<AlterConfigOp> changes =
+        Map.of("retention.ms", retention, "segment.ms", segment).entrySet().stream()
+            .map(minutes -> new ConfigEntry(minutes.getKey(), "" + minutes.getValue() * 60_000))
+            .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+            .toList();
+    admin.incrementalAlterConfigs(Map.of(resource(topic), changes)).all().get();
+    awaitRetentionAndSegment(admin, topic, retention, segment);
+  }
+
+  private static void awaitRetentionAndSegment(
+      Admin admin, Topics topic, long retention, long segment) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> assertThat(retentionAndSegment(admin, topic)).containsExactly(retention, segment));
+  }
+
+  /** In minutes. */
+  private static List<Long> retentionAndSegment(Admin admin, Topics topic) throws Exception {
+    Config config = config(admin, topic);
+    return List.of("retention.ms", "segment.ms").stream()
+        .map(name -> Long.parseLong(config.get(name).value()) / 60_000)
+        .toList();
+  }
+
+  private static Config config(Admin admin, Topics topic) throws Exception {
+    return Objects.requireNonNull(
+        admin.describeConfigs(List.of(resource(topic))).all().get().get(resource(topic)));
+  }
+
+  private static ConfigResource resource(Topics topic) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName());
   }
 
   @Test

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ class BlobGarbageCollectorIT {
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private final Set<String> named = new HashSet<>();
+  private final DroppedCheckpoints dropped = new DroppedCheckpoints();
 
   /**
    * Some days ago, so that what a test stores afterwards is newer than the deletions of the
@@ -62,7 +65,27 @@ class BlobGarbageCollectorIT {
   }
 
   private void collectAt(Duration later) {
-    new BlobGarbageCollector(store, List.of(() -> named), clockAt(later), meters).tick();
+    collector(later, () -> named).tick();
+  }
+
+  private void collectDroppedAfter(int minutes) {
+    collector(Duration.ofMinutes(minutes), () -> named).tickDroppedCheckpoints();
+  }
+
+  private BlobGarbageCollector collector(Duration later, Supplier<Set<String>> references) {
+    BlobRetention retention = new BlobRetention(dropped, run -> false, DAY);
+    return new BlobGarbageCollector(store, List.of(references), retention, clockAt(later), meters);
+  }
+
+  private static Set<String> unknownReferences() {
+    throw new TrainyardException(ErrorCode.KAFKA_UNAVAILABLE, "the journal does not answer");
+  }
+
+  /** Stores a checkpoint as a worker does, and lets its run drop it. */
+  private String putAndDrop(long seed) {
+    String id = store.put(BlobKind.CHECKPOINT, noise(seed), Map.of("run", "a", "attempt", "1")).id();
+    dropped.add(id, begin);
+    return id;
   }
 
   private static ByteBuffer noise(long seed) {
@@ -103,6 +126,84 @@ class BlobGarbageCollectorIT {
   }
 
   @Test
+  void deletesADroppedCheckpointFiveMinutesAfterItsMark() {
+    String id = putAndDrop(8);
+    String notInTheJournalYet =
+        store.put(BlobKind.CHECKPOINT, noise(9), Map.of("run", "a", "attempt", "1")).id();
+
+    collectDroppedAfter(1);
+    collectDroppedAfter(5);
+    assertThat(store.readRaw(id)).isPresent();
+    collectDroppedAfter(6);
+    collectDroppedAfter(600);
+
+    assertThat(store.find(id)).isEmpty();
+    assertThat(partsOf(id)).isZero();
+    assertThat(dropped.ids()).isEmpty();
+    assertThat(store.readRaw(notInTheJournalYet)).contains(noise(9));
+  }
+
+  @Test
+  void keepsADroppedCheckpointUntilTheJournalAnswers() {
+    String id = putAndDrop(10);
+    collectDroppedAfter(1);
+
+    collector(Duration.ofHours(9), BlobGarbageCollectorIT::unknownReferences)
+        .tickDroppedCheckpoints();
+    assertThat(store.readRaw(id)).isPresent();
+    collectDroppedAfter(600);
+
+    assertThat(store.find(id)).isEmpty();
+  }
+
+  @Test
+  void keepsADroppedCheckpointThatAnImportStoresAgain() {
+    String id = putAndDrop(11);
+    collectDroppedAfter(1);
+
+    storeAt(Duration.ofMinutes(2)).put(BlobKind.CHECKPOINT, noise(11), Map.of("run", "imported"));
+    collectDroppedAfter(10);
+    collectDroppedAfter(20);
+
+    assertThat(store.readRaw(id)).contains(noise(11));
+    assertThat(dropped.ids()).isEmpty();
+  }
+
+  @Test
+  void twoMastersDeleteADroppedCheckpointOnce() {
+    String id = putAndDrop(12);
+    collectDroppedAfter(1);
+
+    // The second one collects between the reads and the deletion of the first.
+    collector(
+            Duration.ofMinutes(7),
+            () -> {
+              collectDroppedAfter(7);
+              return named;
+            })
+        .tickDroppedCheckpoints();
+
+    assertThat(store.find(id)).isEmpty();
+    assertThat(meters.counter(MetricNames.BLOBS_COLLECTED, "outcome", "removed").count())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void listsTheBlobsOfAllSlicesOfTheRingOnce() {
+    List<String> ids =
+        IntStream.range(0, 300)
+            .parallel()
+            .mapToObj(i -> ByteBuffer.allocate(Integer.BYTES).putInt(0, i))
+            .map(bytes -> store.put(BlobKind.MODEL, bytes, Map.of()).id())
+            .toList();
+
+    assertThat(store.partTable().ids()).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(store.blobTable().allWithQuorum())
+        .extracting(version -> version.blob().id())
+        .containsExactlyInAnyOrderElementsOf(ids);
+  }
+
+  @Test
   void keepsAMarkedBlobThatIsStoredAgain() {
     String id = put(3);
     collectAt(Duration.ofHours(2));
@@ -135,15 +236,7 @@ class BlobGarbageCollectorIT {
     String id = put(5);
     collectAt(Duration.ofHours(2));
 
-    new BlobGarbageCollector(
-            store,
-            List.of(
-                () -> {
-                  throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "no quorum");
-                }),
-            clockAt(DAY.multipliedBy(2)),
-            meters)
-        .tick();
+    collector(DAY.multipliedBy(2), BlobGarbageCollectorIT::unknownReferences).tick();
 
     assertThat(store.readRaw(id)).isPresent();
   }
