@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,6 +44,12 @@ public final class LocalClusterStartup {
    */
   public LocalClusterStatus awaitReady(SupervisorOptions wanted)
       throws IOException, InterruptedException {
+    return awaitReady(wanted, Map.of());
+  }
+
+  /** The same, with default values for environment variables of a cluster that this call starts. */
+  public LocalClusterStatus awaitReady(SupervisorOptions wanted, Map<String, String> defaults)
+      throws IOException, InterruptedException {
     Optional<LocalClusterStatus> now = supervisorClient.status();
     if (now.isPresent() && now.get().phase() == LocalClusterPhase.READY) {
       return now.get();
@@ -56,7 +63,7 @@ public final class LocalClusterStartup {
           wanted.topology().isJoined()
               ? "Starting workers for the cluster that this computer has joined ..."
               : "Starting the " + wanted.topology().name() + " local cluster ...");
-      new SupervisorLauncher(wanted).start();
+      new SupervisorLauncher(wanted).start(defaults);
     }
     Thread hook = new Thread(this::printBackgroundHint, "background-hint");
     Runtime.getRuntime().addShutdownHook(hook);

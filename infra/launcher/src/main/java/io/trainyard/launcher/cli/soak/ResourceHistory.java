@@ -1,6 +1,5 @@
 package io.trainyard.launcher.cli.soak;
 
-import io.trainyard.launcher.local.data.FileTree;
 import io.trainyard.launcher.local.supervise.ServiceStatus;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ final class ResourceHistory {
   private final long startedAt;
   private final Map<String, Map<Long, List<ResourceSample>>> samples = new TreeMap<>();
   private final List<DiskUse> disk = new ArrayList<>();
+  private final List<DiskSample> diskSamples = new ArrayList<>();
 
   ResourceHistory(SoakCluster cluster, SoakRequestLog requestLog, LongSupplier nanos) {
     this.cluster = cluster;
@@ -33,9 +33,10 @@ final class ResourceHistory {
     double minute = (nanos.getAsLong() - startedAt) / NANOS_PER_MINUTE;
     List<ServiceStatus> services = cluster.services();
     try {
-      long bytes = FileTree.size(cluster.folder());
+      DiskSample sample = DiskSample.of(cluster.folder(), cluster.dataFolder());
       synchronized (this) {
-        disk.add(new DiskUse(minute, bytes, requestLog.accepted().size()));
+        diskSamples.add(sample);
+        disk.add(new DiskUse(minute, sample.total(), requestLog.accepted().size()));
         services.forEach(service -> record(service, minute));
       }
     } catch (IOException e) {
@@ -66,6 +67,14 @@ final class ResourceHistory {
 
   private static List<ResourceSample> longest(Map<Long, List<ResourceSample>> processes) {
     return processes.values().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
+  }
+
+  synchronized List<StoredSize> diskParts() {
+    return StoredSize.of(diskSamples.stream().map(DiskSample::parts).toList());
+  }
+
+  synchronized List<StoredSize> topics() {
+    return StoredSize.of(diskSamples.stream().map(DiskSample::topics).toList());
   }
 
   /** The first, the middle and the last size of the data. */

@@ -1,16 +1,13 @@
 package io.trainyard.launcher.cli.soak;
 
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /**
- * What the process of a service used early and late in its life. The process is the one that ran
- * for the longest time, because faults replace processes.
- *
- * <p>Early is the second quarter of its life, when caches and heaps have filled, and late is the
- * last quarter. Both values are medians.
+ * What the process of a service used {@link EarlyAndLate early and late} in its life. The process
+ * is the one that ran for the longest time, because faults replace processes.
  *
  * @param minutes how long the process was observed
+ * @param heapMemory this and the next two are the kinds of {@link ResidentMemory}
  */
 record ResourceUse(
     String service,
@@ -18,25 +15,27 @@ record ResourceUse(
     long earlyMemory,
     long lateMemory,
     long earlyOpenFiles,
-    long lateOpenFiles) {
+    long lateOpenFiles,
+    EarlyAndLate heapMemory,
+    EarlyAndLate otherAnonymousMemory,
+    EarlyAndLate mappedFileMemory) {
 
   /**
    * @param samples of one process in the order of time; at least one
    */
   static ResourceUse of(String service, List<ResourceSample> samples) {
-    int count = samples.size();
-    List<ResourceSample> early = samples.subList(count / 4, Math.max(count / 2, count / 4 + 1));
-    List<ResourceSample> late = samples.subList(count * 3 / 4, count);
+    List<ResidentMemory> memory = samples.stream().map(ResourceSample::memory).toList();
+    EarlyAndLate total = EarlyAndLate.of(memory, ResidentMemory::total);
+    EarlyAndLate openFiles = EarlyAndLate.of(samples, ResourceSample::openFiles);
     return new ResourceUse(
         service,
-        samples.get(count - 1).minute() - samples.get(0).minute(),
-        median(early, ResourceSample::memory),
-        median(late, ResourceSample::memory),
-        median(early, ResourceSample::openFiles),
-        median(late, ResourceSample::openFiles));
-  }
-
-  private static long median(List<ResourceSample> samples, ToLongFunction<ResourceSample> value) {
-    return samples.stream().mapToLong(value).sorted().toArray()[samples.size() / 2];
+        samples.get(samples.size() - 1).minute() - samples.get(0).minute(),
+        total.early(),
+        total.late(),
+        openFiles.early(),
+        openFiles.late(),
+        EarlyAndLate.of(memory, ResidentMemory::heap),
+        EarlyAndLate.of(memory, ResidentMemory::otherAnonymous),
+        EarlyAndLate.of(memory, ResidentMemory::mappedFiles));
   }
 }

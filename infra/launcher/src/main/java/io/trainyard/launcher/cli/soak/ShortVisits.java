@@ -36,17 +36,25 @@ final class ShortVisits {
   void visit() {
     try {
       List<RunView> runs = client.runs().list(RunQuery.all(MAX_RUNS)).runs();
-      if (runs.isEmpty()) {
-        return;
+      if (!runs.isEmpty()) {
+        visit(runs.get(random.nextInt(runs.size())).runId());
       }
-      String run = runs.get(random.nextInt(runs.size())).runId();
+    } catch (TrainyardException e) {
+      requestLog.requestRefused("visit", e);
+    }
+  }
+
+  private void visit(String run) {
+    try {
       client.runs().metrics(run, POINTS);
       EventStream stream = client.stream(run, event -> {});
       var unused =
           schedule.schedule(stream::close, random.nextInt(1, MAX_SECONDS + 1), TimeUnit.SECONDS);
       requestLog.requestAccepted("visit");
     } catch (TrainyardException e) {
-      requestLog.requestRefused("visit", e);
+      if (!requestLog.isExplainedByDeletion(run, e)) {
+        throw e;
+      }
     }
   }
 }

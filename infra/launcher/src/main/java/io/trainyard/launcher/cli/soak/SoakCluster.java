@@ -71,13 +71,26 @@ final class SoakCluster implements AutoCloseable {
     try {
       LocalClusterStatus ready =
           new LocalClusterStartup(cluster.console, cluster.supervisorClient)
-              .awaitReady(new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()));
+              .awaitReady(new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()), retention(cluster.dataFolder()));
       assert ready.failure() == null;
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
       throw e;
     }
+  }
+
+  /**
+   * Short times, with which the disk reaches its steady state in about half an hour. Kafka would
+   * keep its time after the soak, so an existing cluster does not get it.
+   */
+  static Map<String, String> retention(Path dataFolder) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put("TRAINYARD_RETENTION_DELETED_RUN_MINUTES", "10");
+    if (!Files.exists(dataFolder)) {
+      settings.put("TRAINYARD_RETENTION_TOPIC_MINUTES", "15");
+    }
+    return settings;
   }
 
   private static Console consoleFor(Path path, Console like) {
@@ -88,6 +101,11 @@ final class SoakCluster implements AutoCloseable {
 
   Path folder() {
     return home.folder();
+  }
+
+  /** The folder with the data and logs of the services. */
+  Path dataFolder() {
+    return home.localClusterFolder(TOPOLOGY.name());
   }
 
   /** A client that uses any node that answers. */

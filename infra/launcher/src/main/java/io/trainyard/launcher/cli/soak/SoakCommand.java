@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Test Trainyard under load and with random faults.",
-      "The soak starts a separate local cluster, as `trainyard up --full` does. It submits, steers"
-          + " and cancels runs, and kills, stops or freezes a random process of this cluster every"
-          + " minute. At the end, it checks that nothing was lost, and shows how much memory and"
-          + " disk space the cluster used.",
+      "The soak starts a separate local cluster, as `trainyard up --full` does. It submits, steers,"
+          + " cancels and deletes runs, and kills, stops or freezes a random process of this cluster"
+          + " every minute. At the end, it checks that nothing was lost, and shows how much memory"
+          + " and disk space the cluster used.",
       "The soak does not affect your own cluster. Ctrl+C ends the soak and stops its cluster."
     },
     footerHeading = "%nExamples:%n",

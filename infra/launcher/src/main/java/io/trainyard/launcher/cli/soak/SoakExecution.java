@@ -21,12 +21,13 @@ import java.util.function.LongSupplier;
 
 /** Runs load and faults on a cluster for a time and then checks the invariants. For one thread. */
 final class SoakExecution implements AutoCloseable {
-  private static final int THREADS = 4;
+  private static final int THREADS = 5;
   private static final Duration SUBMIT_INTERVAL = Duration.ofSeconds(2);
   private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(7);
   private static final Duration FIRST_FAULT_DELAY = Duration.ofSeconds(30);
   private static final Duration VISIT_INTERVAL = Duration.ofSeconds(3);
   private static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration REMOVAL_INTERVAL = Duration.ofSeconds(15);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration WORK_END_TIMEOUT = Duration.ofSeconds(90);
 
@@ -50,7 +51,12 @@ final class SoakExecution implements AutoCloseable {
    * @param faultInterval time between two faults
    * @param ending time limit for the last runs afterwards
    */
-  record Plan(int minutes, long seed, Duration faultInterval, Duration ending) {}
+  record Plan(int minutes, long seed, Duration faultInterval, Duration ending) {
+    /** How long an ended run stays at least: 5 minutes, and less in a short soak. */
+    Duration minRunAge() {
+      return Duration.ofSeconds(Math.min(300, 15L * minutes));
+    }
+  }
 
   SoakExecution(
       Plan plan,
@@ -95,13 +101,16 @@ final class SoakExecution implements AutoCloseable {
             nanos);
     RandomRunRequests runRequests =
         new RandomRunRequests(client.runs(), requestLog, plan.seed() + 2);
+    OldRunRemover remover =
+        new OldRunRemover(
+            new MasterRequests(master, recoveryTimer), requestLog, plan.minRunAge(), nanos);
     EventStream stream = client.stream(null, streamListener);
     try {
       if (!FutureWait.completesWithin(streamListener.connected(), CONNECT_TIMEOUT)) {
         throw new TrainyardException(ErrorCode.NOT_READY, "The live stream cannot be opened.");
       }
       runLoadAndFaults(
-          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1), runRequests, faults);
+          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1), runRequests, faults, remover);
       SoakFinalChecks checks =
           new SoakFinalChecks(
               master,
@@ -111,7 +120,7 @@ final class SoakExecution implements AutoCloseable {
               runRequests,
               streamListener,
               commandOutput);
-      checks.run(plan.ending());
+      checks.run(plan.ending(), remover.stop());
       return report(dataset, faults, checks);
     } finally {
       stream.close();
@@ -133,7 +142,7 @@ final class SoakExecution implements AutoCloseable {
 
   /** Runs load, requests and faults for the planned time, and then thaws all processes. */
   private void runLoadAndFaults(
-      LoadGenerator loadGenerator, RandomRunRequests runRequests, FaultInjector faults)
+      LoadGenerator loadGenerator, RandomRunRequests runRequests, FaultInjector faults, OldRunRemover remover)
       throws InterruptedException {
     ShortVisits visits = new ShortVisits(client, requestLog, schedule, plan.seed() + 3);
     List<ScheduledFuture<?>> work =
@@ -142,6 +151,7 @@ final class SoakExecution implements AutoCloseable {
             repeat(REQUEST_INTERVAL, REQUEST_INTERVAL, runRequests::sendOne),
             repeat(VISIT_INTERVAL, VISIT_INTERVAL, visits::visit),
             repeat(SAMPLE_INTERVAL, SAMPLE_INTERVAL, resourceHistory::record),
+            repeat(REMOVAL_INTERVAL, REMOVAL_INTERVAL, remover::removeDue),
             repeat(FIRST_FAULT_DELAY, plan.faultInterval(), faults::injectNext));
     CompletableFuture<Void> over = new CompletableFuture<>();
     var unused = schedule.schedule(() -> over.complete(null), plan.minutes(), TimeUnit.MINUTES);
@@ -200,6 +210,8 @@ final class SoakExecution implements AutoCloseable {
         checks.auditReport(),
         resourceHistory.processes(),
         resourceHistory.disk(),
+        resourceHistory.diskParts(),
+        resourceHistory.topics(),
         violations,
         cluster.isKept() ? cluster.folder().toString() : null);
   }

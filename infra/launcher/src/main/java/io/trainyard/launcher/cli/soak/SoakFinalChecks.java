@@ -6,6 +6,7 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.launcher.cli.TerminalOutput;
 import io.trainyard.launcher.cli.await.FutureWait;
 import io.trainyard.launcher.cli.await.Poller;
@@ -29,7 +30,7 @@ final class SoakFinalChecks {
   private static final Duration FREE_SLOTS_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(2);
-  private static final int WAITING_MINUTES = 10;
+  static final int WAITING_MINUTES = 10;
 
   private final TrainyardClient master;
   private final RecoveryTimer recoveryTimer;
@@ -41,6 +42,7 @@ final class SoakFinalChecks {
   private final List<String> violations = new ArrayList<>();
   // The polling thread uses these fields, too.
   private final Map<String, RunView> runs = new ConcurrentSkipListMap<>();
+  private final Map<String, MetricHistory> deletedHistories = new ConcurrentSkipListMap<>();
   private volatile ReceivedMetricPoints.@Nullable MissedPoints missedPoints;
   private volatile @Nullable AuditReport audit;
 
@@ -65,8 +67,14 @@ final class SoakFinalChecks {
    * Waits, checks and records all violations.
    *
    * @param limit time limit for the last runs
+   * @param deleted the runs that the soak has deleted, by id
    */
-  void run(Duration limit) throws InterruptedException {
+  void run(Duration limit, Map<String, OldRunRemover.CheckedRun> deleted) throws InterruptedException {
+    deleted.forEach(
+        (id, run) -> {
+          runs.put(id, run.view());
+          deletedHistories.put(id, run.history());
+        });
     commandOutput.notice("No more faults. Waiting until all services are up ...");
     if (!becomesTrue(recoveryTimer::isUp, RECOVERY_TIMEOUT)) {
       violations.add(
@@ -149,13 +157,18 @@ final class SoakFinalChecks {
     try {
       ReceivedMetricPoints.MissedPoints now =
           streamListener.missedPoints(
-              runs.keySet().stream().map(id -> master.runs().metrics(id)).toList());
+              runs.keySet().stream().map(this::history).toList());
       missedPoints = now;
       return now.unexplained() == 0;
     } catch (TrainyardException e) {
       missedPoints = null;
       return false;
     }
+  }
+
+  private MetricHistory history(String id) {
+    MetricHistory kept = deletedHistories.get(id);
+    return kept == null ? master.runs().metrics(id) : kept;
   }
 
   private void runAudit() throws InterruptedException {
@@ -166,10 +179,13 @@ final class SoakFinalChecks {
       violations.add("The audit could not run.");
       return;
     }
-    report
-        .violations()
-        .forEach(
-            v -> violations.add("Audit, " + v.invariant() + " " + v.runId() + ": " + v.what()));
+    violations.addAll(violationsOf(report));
+  }
+
+  static List<String> violationsOf(AuditReport report) {
+    return report.violations().stream()
+        .map(v -> "Audit, " + v.invariant() + " " + v.runId() + ": " + v.what())
+        .toList();
   }
 
   private boolean isAudited() {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param audit null if the audit could not run
  * @param processes what the processes used early and late in their life; empty without /proc
  * @param disk the size of the data at the start, in the middle and at the end
+ * @param diskParts the size of each part of the data early and late
+ * @param topics the size of each Kafka topic early and late, on all brokers together
  * @param violations a sentence for each violated invariant
  * @param home the folder with data and logs; null if it was deleted
  */
@@ -38,6 +40,8 @@ record SoakReport(
     @Nullable AuditReport audit,
     List<ResourceUse> processes,
     List<DiskUse> disk,
+    List<StoredSize> diskParts,
+    List<StoredSize> topics,
     List<String> violations,
     @Nullable String home) {
   static final String OK = "ok";
@@ -49,6 +53,8 @@ record SoakReport(
     orders = Map.copyOf(orders);
     processes = List.copyOf(processes);
     disk = List.copyOf(disk);
+    diskParts = List.copyOf(diskParts);
+    topics = List.copyOf(topics);
     violations = List.copyOf(violations);
   }
 

@@ -4,8 +4,10 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Records the requests of the soak and their outcomes. Thread-safe. */
@@ -14,6 +16,7 @@ final class SoakRequestLog {
   private final Map<String, Integer> refused = new TreeMap<>();
   private final Map<String, Integer> orders = new TreeMap<>();
   private final List<String> unexpected = new ArrayList<>();
+  private final Set<String> deleted = new HashSet<>();
 
   synchronized void accepted(String runId) {
     accepted.add(runId);
@@ -37,6 +40,16 @@ final class SoakRequestLog {
     if (!isOutage(why) && why.code() != ErrorCode.ILLEGAL_TRANSITION) {
       unexpected.add("The request to " + what + " a run was refused: " + describe(why));
     }
+  }
+
+  /** The soak is about to delete this run. */
+  synchronized void deleting(String runId) {
+    deleted.add(runId);
+  }
+
+  /** Whether a request failed because the soak has deleted its run. */
+  synchronized boolean isExplainedByDeletion(String runId, TrainyardException why) {
+    return why.code() == ErrorCode.RUN_NOT_FOUND && deleted.contains(runId);
   }
 
   synchronized void addUnexpected(String what) {

@@ -28,8 +28,7 @@ record SoakText(SoakReport report) {
     lines.add("Attempts: " + counted(report.tally().attempts()));
     lines.add("Losses: " + counted(report.tally().losses()));
     lines.add(stream());
-    lines.addAll(processes(style));
-    report.disk().forEach(disk -> lines.add(disk(disk)));
+    lines.addAll(new SoakResourceText(report).lines(style));
     if (report.audit() != null) {
       new AuditText(report.audit()).lines(style).forEach(line -> lines.add("Audit: " + line));
     }
@@ -58,33 +57,6 @@ record SoakText(SoakReport report) {
           continuedAfter(fault));
     }
     return table.lines(style);
-  }
-
-  private List<String> processes(Style style) {
-    if (report.processes().isEmpty()) {
-      return List.of();
-    }
-    Table table =
-        new Table("SERVICE", ">MINUTES", ">MB EARLY", ">MB LATE", ">FILES EARLY", ">FILES LATE");
-    for (ResourceUse use : report.processes()) {
-      table.row(
-          use.service(),
-          Long.toString(Math.round(use.minutes())),
-          megabytes(use.earlyMemory()),
-          megabytes(use.lateMemory()),
-          Long.toString(use.earlyOpenFiles()),
-          Long.toString(use.lateOpenFiles()));
-    }
-    return table.lines(style);
-  }
-
-  private static String disk(DiskUse disk) {
-    return "Data after %s minutes and %s runs: %s MB"
-        .formatted(Math.round(disk.minute()), disk.runs(), megabytes(disk.bytes()));
-  }
-
-  private static String megabytes(long bytes) {
-    return Long.toString(Math.round(bytes / 1e6));
   }
 
   private static String continuedAfter(FaultRecord fault) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Starts the supervisor in the background, detached from the terminal: neither Ctrl+C nor closing
@@ -35,6 +36,11 @@ public final class SupervisorLauncher {
    * output.
    */
   public Process start() throws IOException {
+    return start(Map.of());
+  }
+
+  /** The same, with values for environment variables that the user has not set. */
+  public Process start(Map<String, String> defaults) throws IOException {
     Path log = options.home().supervisorLog();
     if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
       Files.delete(log);
@@ -57,8 +63,10 @@ public final class SupervisorLauncher {
     command.addAll(archive.flags(JvmKind.SUPERVISOR, true));
     command.addAll(List.of("-cp", classPath.text(), SupervisorMain.class.getName()));
     command.addAll(options.arguments());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    defaults.forEach(builder.environment()::putIfAbsent);
     Process supervisor =
-        new ProcessBuilder(command)
+        builder
             .directory(classPath.folder().toFile())
             .redirectInput(NOTHING)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -7,6 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes folders with all their content and measures their size. Never follows links. */
@@ -21,11 +23,16 @@ public final class FileTree {
 
   /** The total size of all files in bytes. */
   public static long size(Path root) throws IOException {
-    Sum sum = new Sum();
+    LongAdder sum = new LongAdder();
+    forEachFile(root, (file, bytes) -> sum.add(bytes));
+    return sum.sum();
+  }
+
+  /** Passes on each file with its size in bytes. Skips files that are deleted meanwhile. */
+  public static void forEachFile(Path root, ObjLongConsumer<Path> action) throws IOException {
     if (Files.exists(root)) {
-      Files.walkFileTree(root, sum);
+      Files.walkFileTree(root, new Sizes(action));
     }
-    return sum.bytes;
   }
 
   private static final class Removal extends SimpleFileVisitor<Path> {
@@ -46,12 +53,16 @@ public final class FileTree {
     }
   }
 
-  private static final class Sum extends SimpleFileVisitor<Path> {
-    private long bytes;
+  private static final class Sizes extends SimpleFileVisitor<Path> {
+    private final ObjLongConsumer<Path> action;
+
+    Sizes(ObjLongConsumer<Path> action) {
+      this.action = action;
+    }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      bytes += attributes.size();
+      action.accept(file, attributes.size());
       return FileVisitResult.CONTINUE;
     }
 

@@ -21,6 +21,12 @@ public final class LaunchSpecFactory {
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration TIME_TO_WRITE_ARCHIVE = Duration.ofSeconds(30);
 
+  /**
+   * glibc gives the many threads of a service up to eight arenas for each core, and each of them
+   * keeps the memory that was freed in it.
+   */
+  private static final Map<String, String> MALLOC_LIMITS = Map.of("MALLOC_ARENA_MAX", "2");
+
   private final LocalClusterConfig config;
   private final Map<String, String> environment;
 
@@ -51,17 +57,23 @@ public final class LaunchSpecFactory {
           case GATEWAY -> new GatewayLaunchConfig(config).gateway(service);
           case TUNNEL -> new GatewayLaunchConfig(config).tunnel(service);
         };
-    Map<String, String> added =
-        service.kind().isNode() ? new NodeLaunchConfig(config).environment(service) : Map.of();
     Path folder = config.workingFolder(service);
     return new LaunchSpec(
         service,
         command,
-        added,
+        addedVariables(service),
         NodeLaunchConfig.LAUNCHER_VARIABLES,
         folder,
         config.folder().log(service),
         shutdownTimeout(service, command));
+  }
+
+  private Map<String, String> addedVariables(Service service) throws IOException {
+    return switch (service.kind()) {
+      case MASTER, WORKER -> new NodeLaunchConfig(config).environment(service);
+      case KAFKA, CASSANDRA -> MALLOC_LIMITS;
+      case REDIS, GATEWAY, TUNNEL -> Map.of();
+    };
   }
 
   /**

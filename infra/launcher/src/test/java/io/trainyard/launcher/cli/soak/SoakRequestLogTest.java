@@ -27,6 +27,15 @@ class SoakRequestLogTest {
   }
 
   @Test
+  void onlyARunThatTheSoakHasDeletedMayBeMissing() {
+    requestLog.deleting("a");
+
+    assertThat(requestLog.isExplainedByDeletion("a", refusal(ErrorCode.RUN_NOT_FOUND))).isTrue();
+    assertThat(requestLog.isExplainedByDeletion("a", refusal(ErrorCode.INTERNAL))).isFalse();
+    assertThat(requestLog.isExplainedByDeletion("b", refusal(ErrorCode.RUN_NOT_FOUND))).isFalse();
+  }
+
+  @Test
   void otherRefusedSubmissionsAreUnexpected() {
     requestLog.refused(refusal(ErrorCode.INTERNAL));
 

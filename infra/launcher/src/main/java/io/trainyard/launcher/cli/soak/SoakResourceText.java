@@ -1,0 +1,80 @@
+package io.trainyard.launcher.cli.soak;
+
+import io.trainyard.launcher.cli.text.Style;
+import io.trainyard.launcher.cli.text.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats the memory, open files and disk space in the report of a soak for people. */
+record SoakResourceText(SoakReport report) {
+
+  List<String> lines(Style style) {
+    List<String> lines = new ArrayList<>();
+    for (Table table :
+        List.of(
+            processes(),
+            memoryKinds(),
+            sizes("TOPIC", report.topics()),
+            sizes("DISK", report.diskParts()))) {
+      if (!table.isEmpty()) {
+        lines.addAll(table.lines(style));
+      }
+    }
+    report.disk().forEach(disk -> lines.add(disk(disk)));
+    return lines;
+  }
+
+  private Table processes() {
+    Table table =
+        new Table("SERVICE", ">MINUTES", ">MB EARLY", ">MB LATE", ">FILES EARLY", ">FILES LATE");
+    for (ResourceUse use : report.processes()) {
+      table.row(
+          use.service(),
+          Long.toString(Math.round(use.minutes())),
+          megabytes(use.earlyMemory()),
+          megabytes(use.lateMemory()),
+          Long.toString(use.earlyOpenFiles()),
+          Long.toString(use.lateOpenFiles()));
+    }
+    return table;
+  }
+
+  private Table memoryKinds() {
+    Table table = new Table("MB EARLY, LATE", ">JAVA HEAP", ">OTHER ANONYMOUS", ">MAPPED FILES");
+    for (ResourceUse use : report.processes()) {
+      table.row(
+          use.service(),
+          megabytes(use.heapMemory()),
+          megabytes(use.otherAnonymousMemory()),
+          megabytes(use.mappedFileMemory()));
+    }
+    return table;
+  }
+
+  private static Table sizes(String title, List<StoredSize> sizes) {
+    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">MB MAX");
+    for (StoredSize size : sizes) {
+      table.row(
+          size.name(), tenths(size.earlyBytes()), tenths(size.lateBytes()), tenths(size.maxBytes()));
+    }
+    return table;
+  }
+
+  private static String disk(DiskUse disk) {
+    return "Data after %s minutes and %s runs: %s MB"
+        .formatted(Math.round(disk.minute()), disk.runs(), megabytes(disk.bytes()));
+  }
+
+  private static String megabytes(EarlyAndLate bytes) {
+    return megabytes(bytes.early()) + ", " + megabytes(bytes.late());
+  }
+
+  private static String megabytes(long bytes) {
+    return Long.toString(Math.round(bytes / 1e6));
+  }
+
+  private static String tenths(long bytes) {
+    return String.format(Locale.ROOT, "%.1f", bytes / 1e6);
+  }
+}
