@@ -149,7 +149,8 @@ final class MasterStores {
             new BlobGarbageCollector(
                 shared.blobs(), referencedBlobs(), retention, shared.clock(), shared.meters()),
             datasets.uploads()::discardExpired,
- new TopicRetention(shared.clients(), config.retention().topicMinutes().map(Duration::ofMinutes)));
+            new TopicRetention(
+                shared.clients(), config.retention().topicMinutes().map(Duration::ofMinutes)));
     nodeResources.closeLater("store maintenance", maintenance).start(deletedRuns);
   }
 

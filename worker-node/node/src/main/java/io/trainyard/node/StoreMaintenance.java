@@ -36,7 +36,10 @@ final class StoreMaintenance implements AutoCloseable {
           task -> NamedThreads.daemon("store-maintenance", task));
 
   StoreMaintenance(
-      MissingReplicaRepair replicaRepair, BlobGarbageCollector collector, Runnable expireUploads, TopicRetention topicRetention) {
+      MissingReplicaRepair replicaRepair,
+      BlobGarbageCollector collector,
+      Runnable expireUploads,
+      TopicRetention topicRetention) {
     this.replicaRepair = replicaRepair;
     this.collector = collector;
     this.expireUploads = expireUploads;
@@ -51,7 +54,10 @@ final class StoreMaintenance implements AutoCloseable {
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
     repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair::tick);
     repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
-    repeat(DROPPED_CHECKPOINTS_INTERVAL, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
+    repeat(
+        DROPPED_CHECKPOINTS_INTERVAL,
+        DROPPED_CHECKPOINTS_INTERVAL,
+        collector::tickDroppedCheckpoints);
     repeat(TOPIC_RETENTION_INTERVAL, TOPIC_RETENTION_INTERVAL, topicRetention::tick);
     repeat(UPLOAD_EXPIRY_INTERVAL, UPLOAD_EXPIRY_INTERVAL, expireUploads);
   }

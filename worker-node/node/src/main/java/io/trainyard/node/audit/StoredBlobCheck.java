@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * Verifies each run's current checkpoint and model in the store. A blob that runs have stopped
- * using during the audit may be deleted already, which is no violation. Blocking; for one thread and one
- * audit.
+ * using during the audit may be deleted already, which is no violation. Blocking; for one thread
+ * and one audit.
  */
 final class StoredBlobCheck {
   private final Auditor.BlobVerifier verifier;
@@ -45,8 +45,10 @@ final class StoredBlobCheck {
       verifier.verify(id);
       verified.add(id);
     } catch (CorruptBlobException e) {
-      if (currentRegistry.get().find(run.id()).stream().flatMap(RunBlobIds::of).anyMatch(id::equals)) {
-      findings.add(Invariant.I4, run.id(), "Its " + kind + " cannot be used: " + e.getMessage());
+      if (currentRegistry.get().find(run.id()).stream()
+          .flatMap(RunBlobIds::of)
+          .anyMatch(id::equals)) {
+        findings.add(Invariant.I4, run.id(), "Its " + kind + " cannot be used: " + e.getMessage());
       }
     }
   }

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes blobs that have had no reference for their {@link BlobRetention}. Runs only on the master and only with a
- * quorum. Deletes with the timestamp of what it read, so newer writes survive. One thread calls
- * the methods, which block.
+ * Deletes blobs that have had no reference for their {@link BlobRetention}. Runs only on the master
+ * and only with a quorum. Deletes with the timestamp of what it read, so newer writes survive. One
+ * thread calls the methods, which block.
  */
 public final class BlobGarbageCollector {
   private static final Logger log = LoggerFactory.getLogger(BlobGarbageCollector.class);
@@ -41,7 +41,11 @@ public final class BlobGarbageCollector {
    *     deleted
    */
   public BlobGarbageCollector(
-      BlobStore blobs, List<Supplier<Set<String>>> references, BlobRetention retention, Clock clock, MeterRegistry meters) {
+      BlobStore blobs,
+      List<Supplier<Set<String>>> references,
+      BlobRetention retention,
+      Clock clock,
+      MeterRegistry meters) {
     this.blobTable = blobs.blobTable();
     this.partTable = blobs.partTable();
     this.references = List.copyOf(references);
@@ -131,7 +135,9 @@ public final class BlobGarbageCollector {
   private void delete(TimestampedBlobRecord version, Instant now) {
     String id = version.blob().id();
     Optional<TimestampedBlobRecord> current =
-        blobTable.findWithQuorum(id).filter(found -> GarbageCollectionPlan.isExpired(found, retention, now));
+        blobTable
+            .findWithQuorum(id)
+            .filter(found -> GarbageCollectionPlan.isExpired(found, retention, now));
     if (current.isEmpty()) {
       return;
     }
@@ -150,7 +156,8 @@ public final class BlobGarbageCollector {
     for (String id : withParts) {
       if (!rows.contains(id)) {
         long newest = partTable.newestWriteTime(id);
-        if (newest < TimestampedBlobRecord.toMicros(now.minus(BlobRetention.USUAL.untilDeletion()))) {
+        if (newest
+            < TimestampedBlobRecord.toMicros(now.minus(BlobRetention.USUAL.untilDeletion()))) {
           partTable.deleteWrittenUntil(id, newest);
           deletedCounter.increment();
         }

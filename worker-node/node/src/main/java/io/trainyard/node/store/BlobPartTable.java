@@ -34,8 +34,9 @@ final class BlobPartTable implements PartReplicas {
           + " WHERE blob_id = ? AND part >= ? AND part < ?";
   private static final String SELECT_WRITE_TIMES =
       "SELECT writetime(crc32c) AS written_at FROM trainyard.blob_parts WHERE blob_id = ?";
-  private static final String SELECT_IDS = "SELECT DISTINCT blob_id FROM trainyard.blob_parts"
- + " WHERE token(blob_id) > ? AND token(blob_id) <= ?";
+  private static final String SELECT_IDS =
+      "SELECT DISTINCT blob_id FROM trainyard.blob_parts"
+          + " WHERE token(blob_id) > ? AND token(blob_id) <= ?";
 
   /** While a node answers, it may hold the first part of each blob on the page in memory. */
   private static final int IDS_PER_PAGE = 16;
@@ -203,7 +204,11 @@ final class BlobPartTable implements PartReplicas {
 
   /** Ids of all blobs that have parts, read from a quorum. Slow: it scans the bytes, too. */
   List<String> ids() {
-    return TokenSlices.readAll((from, to) -> session.readWithQuorum(session.bind(SELECT_IDS, from, to).setPageSize(IDS_PER_PAGE))).stream()
+    return TokenSlices.readAll(
+            (from, to) ->
+                session.readWithQuorum(
+                    session.bind(SELECT_IDS, from, to).setPageSize(IDS_PER_PAGE)))
+        .stream()
         .map(row -> Objects.requireNonNull(row.getString("blob_id")))
         .toList();
   }

@@ -110,7 +110,9 @@ final class BlobTable {
 
   /** Reads all rows, which are small, from a quorum; throws without one. */
   List<TimestampedBlobRecord> allWithQuorum() {
-    return TokenSlices.readAll((from, to) -> session.readWithQuorum(session.bind(SELECT_SLICE, from, to))).stream()
+    return TokenSlices.readAll(
+            (from, to) -> session.readWithQuorum(session.bind(SELECT_SLICE, from, to)))
+        .stream()
         .flatMap(row -> fromRow(row).stream())
         .toList();
   }

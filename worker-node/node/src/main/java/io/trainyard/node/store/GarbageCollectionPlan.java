@@ -9,7 +9,8 @@ import java.util.Set;
 
 /**
  * What the garbage collector does with each blob. A blob without a reference is marked, and deleted
- * if it was neither referenced nor stored again for its {@link BlobRetention} after that. Immutable.
+ * if it was neither referenced nor stored again for its {@link BlobRetention} after that.
+ * Immutable.
  *
  * @param mark blobs that have no reference now
  * @param delete blobs that have had no reference for long enough
@@ -29,7 +30,10 @@ record GarbageCollectionPlan(
    * @param referenced ids that are referenced, collected after the blobs were listed
    */
   static GarbageCollectionPlan of(
-      Collection<TimestampedBlobRecord> blobs, Set<String> referenced, BlobRetention retention, Instant now) {
+      Collection<TimestampedBlobRecord> blobs,
+      Set<String> referenced,
+      BlobRetention retention,
+      Instant now) {
     List<TimestampedBlobRecord> mark = new ArrayList<>();
     List<TimestampedBlobRecord> delete = new ArrayList<>();
     List<TimestampedBlobRecord> unmark = new ArrayList<>();

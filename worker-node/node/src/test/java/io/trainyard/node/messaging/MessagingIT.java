@@ -180,7 +180,8 @@ class MessagingIT {
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(retentionAndSegment(admin, topic)).containsExactly(retention, segment));
+            () ->
+                assertThat(retentionAndSegment(admin, topic)).containsExactly(retention, segment));
   }
 
   /** In minutes. */

@@ -83,7 +83,8 @@ class BlobGarbageCollectorIT {
 
   /** Stores a checkpoint as a worker does, and lets its run drop it. */
   private String putAndDrop(long seed) {
-    String id = store.put(BlobKind.CHECKPOINT, noise(seed), Map.of("run", "a", "attempt", "1")).id();
+    String id =
+        store.put(BlobKind.CHECKPOINT, noise(seed), Map.of("run", "a", "attempt", "1")).id();
     dropped.add(id, begin);
     return id;
   }

@@ -38,7 +38,8 @@ class GarbageCollectionPlanTest {
   void doesNothingWithReferencedBlobs() {
     TimestampedBlobRecord old = blob("a", Duration.ofDays(30));
 
-    GarbageCollectionPlan plan = GarbageCollectionPlan.of(List.of(old), Set.of("a"), retention, NOON);
+    GarbageCollectionPlan plan =
+        GarbageCollectionPlan.of(List.of(old), Set.of("a"), retention, NOON);
 
     assertThat(plan).isEqualTo(new GarbageCollectionPlan(List.of(), List.of(), List.of()));
   }
@@ -56,8 +57,11 @@ class GarbageCollectionPlanTest {
   void doesNotMarkABlobInItsFirstHour() {
     TimestampedBlobRecord young = blob("a", Duration.ofHours(1).minusSeconds(1));
 
-    assertThat(GarbageCollectionPlan.of(List.of(young), Set.of(), retention, NOON).mark()).isEmpty();
-    assertThat(GarbageCollectionPlan.of(List.of(young), Set.of(), retention, NOON.plusSeconds(1)).mark())
+    assertThat(GarbageCollectionPlan.of(List.of(young), Set.of(), retention, NOON).mark())
+        .isEmpty();
+    assertThat(
+            GarbageCollectionPlan.of(List.of(young), Set.of(), retention, NOON.plusSeconds(1))
+                .mark())
         .containsExactly(young);
   }
 
@@ -68,7 +72,10 @@ class GarbageCollectionPlanTest {
     TimestampedBlobRecord blob =
         noticed("a", Duration.ofHours(storedHours), Duration.ofHours(noticedHours));
 
-    assertThat(GarbageCollectionPlan.of(List.of(blob), Set.of(), retention, NOON).delete().contains(blob))
+    assertThat(
+            GarbageCollectionPlan.of(List.of(blob), Set.of(), retention, NOON)
+                .delete()
+                .contains(blob))
         .isEqualTo(swept);
   }
 
@@ -76,7 +83,8 @@ class GarbageCollectionPlanTest {
   void unmarksABlobThatIsReferencedAgain() {
     TimestampedBlobRecord back = noticed("a", Duration.ofDays(30), Duration.ofDays(2));
 
-    GarbageCollectionPlan plan = GarbageCollectionPlan.of(List.of(back), Set.of("a"), retention, NOON);
+    GarbageCollectionPlan plan =
+        GarbageCollectionPlan.of(List.of(back), Set.of("a"), retention, NOON);
 
     assertThat(plan).isEqualTo(new GarbageCollectionPlan(List.of(), List.of(), List.of(back)));
   }

@@ -71,7 +71,9 @@ final class SoakCluster implements AutoCloseable {
     try {
       LocalClusterStatus ready =
           new LocalClusterStartup(cluster.console, cluster.supervisorClient)
-              .awaitReady(new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()), retention(cluster.dataFolder()));
+              .awaitReady(
+                  new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()),
+                  retention(cluster.dataFolder()));
       assert ready.failure() == null;
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {

@@ -110,7 +110,10 @@ final class SoakExecution implements AutoCloseable {
         throw new TrainyardException(ErrorCode.NOT_READY, "The live stream cannot be opened.");
       }
       runLoadAndFaults(
-          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1), runRequests, faults, remover);
+          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1),
+          runRequests,
+          faults,
+          remover);
       SoakFinalChecks checks =
           new SoakFinalChecks(
               master,
@@ -142,7 +145,10 @@ final class SoakExecution implements AutoCloseable {
 
   /** Runs load, requests and faults for the planned time, and then thaws all processes. */
   private void runLoadAndFaults(
-      LoadGenerator loadGenerator, RandomRunRequests runRequests, FaultInjector faults, OldRunRemover remover)
+      LoadGenerator loadGenerator,
+      RandomRunRequests runRequests,
+      FaultInjector faults,
+      OldRunRemover remover)
       throws InterruptedException {
     ShortVisits visits = new ShortVisits(client, requestLog, schedule, plan.seed() + 3);
     List<ScheduledFuture<?>> work =

@@ -69,7 +69,8 @@ final class SoakFinalChecks {
    * @param limit time limit for the last runs
    * @param deleted the runs that the soak has deleted, by id
    */
-  void run(Duration limit, Map<String, OldRunRemover.CheckedRun> deleted) throws InterruptedException {
+  void run(Duration limit, Map<String, OldRunRemover.CheckedRun> deleted)
+      throws InterruptedException {
     deleted.forEach(
         (id, run) -> {
           runs.put(id, run.view());
@@ -156,8 +157,7 @@ final class SoakFinalChecks {
   private boolean allReceived() {
     try {
       ReceivedMetricPoints.MissedPoints now =
-          streamListener.missedPoints(
-              runs.keySet().stream().map(this::history).toList());
+          streamListener.missedPoints(runs.keySet().stream().map(this::history).toList());
       missedPoints = now;
       return now.unexplained() == 0;
     } catch (TrainyardException e) {

@@ -56,7 +56,10 @@ record SoakResourceText(SoakReport report) {
     Table table = new Table(title, ">MB EARLY", ">MB LATE", ">MB MAX");
     for (StoredSize size : sizes) {
       table.row(
-          size.name(), tenths(size.earlyBytes()), tenths(size.lateBytes()), tenths(size.maxBytes()));
+          size.name(),
+          tenths(size.earlyBytes()),
+          tenths(size.lateBytes()),
+          tenths(size.maxBytes()));
     }
     return table;
   }

@@ -26,6 +26,7 @@ record StoredSize(String name, long earlyBytes, long lateBytes, long maxBytes) {
 
   private static StoredSize of(String name, List<Long> bytes) {
     EarlyAndLate medians = EarlyAndLate.of(bytes, Long::longValue);
-    return new StoredSize(name, medians.early(), medians.late(), bytes.stream().reduce(0L, Math::max));
+    return new StoredSize(
+        name, medians.early(), medians.late(), bytes.stream().reduce(0L, Math::max));
   }
 }

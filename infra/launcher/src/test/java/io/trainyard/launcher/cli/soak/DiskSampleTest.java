@@ -35,7 +35,8 @@ class DiskSampleTest {
 
     DiskSample sample = DiskSample.of(home, home.resolve("box-full"));
 
-    assertThat(sample.topics()).isEqualTo(Map.of("trainyard.metrics", 3L, "__consumer_offsets", 4L));
+    assertThat(sample.topics())
+        .isEqualTo(Map.of("trainyard.metrics", 3L, "__consumer_offsets", 4L));
     assertThat(sample.parts())
         .isEqualTo(
             Map.of(

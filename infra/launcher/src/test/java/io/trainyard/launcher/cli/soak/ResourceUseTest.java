@@ -14,16 +14,39 @@ class ResourceUseTest {
   @Test
   void comparesTheSecondQuarterOfALifeWithTheLast() {
     List<ResourceSample> growing =
-        IntStream.range(0, 8).mapToObj(i -> new ResourceSample(i, new ResidentMemory(i * 70L, i * 20L, i * 10L), i)).toList();
+        IntStream.range(0, 8)
+            .mapToObj(i -> new ResourceSample(i, new ResidentMemory(i * 70L, i * 20L, i * 10L), i))
+            .toList();
 
     assertThat(ResourceUse.of("master", growing))
-        .isEqualTo(new ResourceUse("master", 7, 300, 700, 3, 7, new EarlyAndLate(210, 490), new EarlyAndLate(60, 140), new EarlyAndLate(30, 70)));
+        .isEqualTo(
+            new ResourceUse(
+                "master",
+                7,
+                300,
+                700,
+                3,
+                7,
+                new EarlyAndLate(210, 490),
+                new EarlyAndLate(60, 140),
+                new EarlyAndLate(30, 70)));
   }
 
   @Test
   void takesASingleSampleTwice() {
-    assertThat(ResourceUse.of("redis", List.of(new ResourceSample(1, new ResidentMemory(0, 4, 1), 2))))
-        .isEqualTo(new ResourceUse("redis", 0, 5, 5, 2, 2, new EarlyAndLate(0, 0), new EarlyAndLate(4, 4), new EarlyAndLate(1, 1)));
+    assertThat(
+            ResourceUse.of("redis", List.of(new ResourceSample(1, new ResidentMemory(0, 4, 1), 2))))
+        .isEqualTo(
+            new ResourceUse(
+                "redis",
+                0,
+                5,
+                5,
+                2,
+                2,
+                new EarlyAndLate(0, 0),
+                new EarlyAndLate(4, 4),
+                new EarlyAndLate(1, 1)));
   }
 
   @Test
@@ -59,7 +82,7 @@ class ResourceUseTest {
         .hasValueSatisfying(
             sample -> {
               assertThat(sample.memory().otherAnonymous()).isGreaterThan(10_000_000);
-assertThat(sample.memory().mappedFiles()).isPositive();
+              assertThat(sample.memory().mappedFiles()).isPositive();
               assertThat(sample.openFiles()).isGreaterThan(3);
             });
     assertThat(ResourceSample.of(Long.MAX_VALUE, 2)).isEmpty();

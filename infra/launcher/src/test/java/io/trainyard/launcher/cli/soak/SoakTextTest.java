@@ -34,7 +34,17 @@ class SoakTextTest {
         heard,
         new ReceivedMetricPoints.MissedPoints(5, 2),
         AUDIT,
-        List.of(new ResourceUse("worker-1", 61.5, 700_000_000, 710_000_000, 210, 212, new EarlyAndLate(300_000_000, 310_000_000), new EarlyAndLate(280_000_000, 280_000_000), new EarlyAndLate(120_000_000, 120_000_000))),
+        List.of(
+            new ResourceUse(
+                "worker-1",
+                61.5,
+                700_000_000,
+                710_000_000,
+                210,
+                212,
+                new EarlyAndLate(300_000_000, 310_000_000),
+                new EarlyAndLate(280_000_000, 280_000_000),
+                new EarlyAndLate(120_000_000, 120_000_000))),
         List.of(new DiskUse(1, 90_000_000, 2), new DiskUse(30, 340_000_000, 87)),
         List.of(new StoredSize("cassandra commitlog", 67_100_000, 134_200_000, 268_400_000)),
         List.of(new StoredSize("trainyard.logs", 240_000, 1_260_000, 1_300_000)),
