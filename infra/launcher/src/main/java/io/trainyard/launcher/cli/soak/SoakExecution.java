@@ -165,6 +165,7 @@ final class SoakExecution implements AutoCloseable {
     work.forEach(task -> task.cancel(false));
     signals.thawAll();
     awaitEndOfWork(work);
+    resourceHistory.record();
   }
 
   /** Waits for the last tasks; a submission takes at most half a minute. */
