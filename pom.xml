@@ -11,7 +11,7 @@
   <name>Trainyard</name>
   <description>Distributed training of deep-learning classifiers, watched and steered live.</description>
 
-  <!-- In build order: services are ready before the tests that start them. -->
+  <!-- Two modules build at a time (.mvn/maven.config). A module that uses the files of another must depend on it. -->
   <modules>
     <module>infra/dependencies</module>
     <module>infra/services/child</module>
@@ -90,6 +90,13 @@
 
     <!-- Unit tests run in two JVMs at a time. Tests of real services run in one, because they share what they start. -->
     <test.forks>2</test.forks>
+    <!--
+      Most tests end before the optimising compiler pays off, and it would take up to half of their processor time.
+      Without it, the JVM reserves too little room for compiled code.
+    -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jit>
+    <!-- JVM options that only one operating system has. -->
+    <test.os/>
     <!-- Extra JVM options of a module's tests. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
     <!-- JUnit tags of the tests to run: all but these two groups, which have a profile each. -->
@@ -164,7 +171,7 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -180,7 +187,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -226,40 +233,75 @@
             </java>
           </configuration>
         </plugin>
+        <plugin>
+          <!--
+            Writes target/bom.json, which names the libraries of each module for scanners and for our packages.
+            Only the profiles bom and installer use it, because hashing all jars takes more than a minute.
+          -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <phase>package</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+              <configuration>
+                <outputFormat>json</outputFormat>
+                <includeLicenseText>false</includeLicenseText>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <plugin>
-        <!-- Writes target/bom.json, which names the libraries of each module for scanners and for our packages. -->
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <configuration>
-              <outputFormat>json</outputFormat>
-              <includeLicenseText>false</includeLicenseText>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Huge pages save page faults while the heap of a new JVM fills. -->
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <test.os>-XX:+UseTransparentHugePages</test.os>
+      </properties>
+    </profile>
     <profile>
       <!-- Packages with a Java of their own, and what they are made of: docs/install.md. -->
       <id>installer</id>
       <modules>
         <module>installer</module>
       </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Lists the libraries of each module for scanners: docs/development.md. -->
+      <id>bom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Trains with PyTorch, for the comparison of docs/performance.md. No package contains it. -->

@@ -44,8 +44,21 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- This module uses the files of all other modules, so the profile lists it last. -->
   <dependencies>
+    <dependency>
+      <!-- Only for the build order: this module uses the files of all others. -->
+      <groupId>io.trainyard</groupId>
+      <artifactId>distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -15,6 +15,8 @@
   <description>Dataset readers, models, training and evaluation. The only module that uses DL4J.</description>
 
   <properties>
+    <!-- The kernels need the optimising compiler. -->
+    <test.jit/>
     <!-- The same settings as for a worker process: see NativeRuntime. -->
     <test.jvm>-XX:+UseSerialGC -Xmx1g -Dorg.bytedeco.javacpp.maxbytes=2g -Dorg.bytedeco.javacpp.maxphysicalbytes=0</test.jvm>
   </properties>
