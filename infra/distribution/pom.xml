@@ -325,12 +325,11 @@
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:ArchiveClassesAtExit=${trainyard.home}/lib/archive/command.jsa</argument>
-                <argument>-Xlog:disable</argument>
                 <argument>-cp</argument>
                 <argument>${trainyard.home}/lib/launcher/*</argument>
                 <argument>io.trainyard.launcher.Main</argument>
                 <argument>rehearse</argument>
+                <argument>--command-archive=${trainyard.home}/lib/archive/command.jsa</argument>
               </arguments>
             </configuration>
           </execution>

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The program contains class archives, so that the first start is as fast as later ones. */
 class ClassArchivesIT {
@@ -33,6 +34,24 @@ class ClassArchivesIT {
     assertThat(status.path("services")).hasSize(6);
     assertThat(without).isEmpty();
     assertThat(LIB.resolve("archive/command.jsa")).exists();
+  }
+
+  @Test
+  void aCommandTakesTheClassesOfItsRequestFromAnArchive(@TempDir Path folder) throws IOException {
+    Path loaded = folder.resolve("classes.log");
+
+    ShellCommand.Result runs =
+        cluster.shell(
+            "_JAVA_OPTIONS=-Xlog:class+load:file="
+                + loaded
+                + " target/trainyard/bin/trainyard runs");
+
+    assertThat(runs.exitCode()).as(runs.err()).isZero();
+    assertThat(Files.readAllLines(loaded))
+        .filteredOn(line -> line.contains(" io.trainyard.client.RunsClient source:"))
+        .singleElement()
+        .asString()
+        .contains("shared objects file");
   }
 
   @Test

@@ -10,14 +10,17 @@ import io.trainyard.launcher.local.install.MathsLibraryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -35,6 +38,15 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   @Option(names = "--window", description = "Also open the control center, without a display.")
   private boolean window;
 
+  @Option(names = "--force", description = "Rehearse even if the class archives are up to date.")
+  private boolean force;
+
+  @Option(
+      names = "--command-archive",
+      paramLabel = "FILE",
+      description = "Also create the class archive of the command line.")
+  private @Nullable Path commandArchive;
+
   public RehearseStartupCommand(Console console) {
     this.console = console;
   }
@@ -43,11 +55,26 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     Installation installation = Installation.find();
     Set<JvmKind> jvmKinds = window ? EnumSet.allOf(JvmKind.class) : JvmKind.OF_LOCAL_CLUSTER;
-    if (ClassDataSharing.isPackagedIn(installation, jvmKinds)
-        && MathsLibraryFolder.isPackagedIn(installation)) {
+    boolean upToDate =
+        !force
+            && ClassDataSharing.isPackagedIn(installation, jvmKinds)
+            && MathsLibraryFolder.isPackagedIn(installation);
+    if (commandArchive != null) {
+      CommandArchive archive = new CommandArchive(commandArchive);
+      if (!upToDate || !archive.fits()) {
+        return archive.rehearseAndWrite();
+      }
+    }
+    if (upToDate) {
       console.print("The class archives are up to date.");
       return ExitCode.OK;
     }
+    rehearse(installation, jvmKinds);
+    return ExitCode.OK;
+  }
+
+  private void rehearse(Installation installation, Set<JvmKind> jvmKinds)
+      throws IOException, InterruptedException {
     Path stage = prepareHome(installation);
     try {
       startAndStop(stage);
@@ -62,7 +89,6 @@ public final class RehearseStartupCommand implements Callable<Integer> {
           "Some processes were stopped before they could write their class archives: this computer"
               + " is too busy.");
     }
-    return ExitCode.OK;
   }
 
   /** On the disk of the installation, so that the results can be moved instead of copied. */
@@ -85,6 +111,9 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     CommandLine up = new CommandLine(UpCommand.forLocalCluster(consoleFor(stage)));
     CommandLine down = new CommandLine(DownCommand.forLocalCluster(consoleFor(stage)));
     int started = up.execute("--detach", "--workers", "1");
+    if (started == ExitCode.OK) {
+      useCluster(consoleFor(stage));
+    }
     boolean shows = window && started == ExitCode.OK;
     int shown =
         shows
@@ -96,6 +125,19 @@ public final class RehearseStartupCommand implements Callable<Integer> {
       throw new LauncherException(
           "The rehearsal failed; Trainyard works without it, but starts more slowly.");
     }
+  }
+
+  /**
+   * Loads the classes of requests and answers, here and in the master. If a command fails, it
+   * prints why, and the archives only lack some classes.
+   */
+  private static void useCluster(Console console) {
+    CommandContext context =
+        new CommandContext(
+            TerminalOutput.of(console), ChosenCluster.localCluster(console), Clock.systemUTC());
+    CommandLine commands = ClientCommands.addTo(new CommandLine(CommandSpec.create()), context);
+    commands.execute("runs");
+    commands.execute("dataset", "list");
   }
 
   /** A console with its own Trainyard folder and free ports. */
