@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports a run, deletes all data of the cluster, and imports the run into the empty cluster. */
+/**
+ * Exports a run, deletes all data of the cluster, and imports the run into the empty cluster. It
+ * takes over the shared cluster when the other tests are done with it.
+ */
 @OwnCluster
 @Tag("long")
 class ExportIT {
@@ -27,7 +30,7 @@ class ExportIT {
 
   @BeforeEach
   void start() {
-    cluster = TestCluster.start();
+    cluster = TestCluster.shared();
   }
 
   @AfterEach

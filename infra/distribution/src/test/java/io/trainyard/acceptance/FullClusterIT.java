@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Kills a worker and brokers of a full local cluster. */
-@OwnCluster
+@OwnCluster(OwnCluster.SHARED_FULL)
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FullClusterIT {
@@ -42,14 +42,19 @@ class FullClusterIT {
 
   @BeforeAll
   static void start() {
-    cluster = TestCluster.start("--full");
+    cluster = TestCluster.sharedFull();
     cluster.storeSyntheticDigits();
     await().atMost(RECOVERY_TIMEOUT).until(() -> partitionsOf("worker-2").size() == 32);
   }
 
+  /** The next test class uses the same cluster. */
   @AfterAll
-  static void stop() {
-    cluster.close();
+  static void awaitRecovery() {
+    await().atMost(RECOVERY_TIMEOUT).until(FullClusterIT::isHealthy);
+  }
+
+  private static boolean isHealthy() {
+    return cluster.getJson("/health").path("status").asText().equals("UP");
   }
 
   @Test
@@ -58,6 +63,7 @@ class FullClusterIT {
     List<Integer> first = partitionsOf("worker-1");
     List<Integer> second = partitionsOf("worker-2");
     long rebalances = rebalances();
+    long assignments = countLogLines("worker-2", "reads 32 of 64");
     assertThat(rebalances).as("rebalances in the logs of the brokers").isPositive();
 
     try (ServiceOutage outage = new ServiceOutage(cluster.home())) {
@@ -67,7 +73,7 @@ class FullClusterIT {
       await().atMost(RECOVERY_TIMEOUT).until(() -> worker(outage).pid() != killed.pid());
       await()
           .atMost(RECOVERY_TIMEOUT)
-          .until(() -> countLogLines("worker-2", "reads 32 of 64") == 2);
+          .until(() -> countLogLines("worker-2", "reads 32 of 64") == assignments + 1);
     }
 
     await().atMost(RECOVERY_TIMEOUT).until(() -> partitionsOf("worker-2").equals(second));

@@ -14,6 +14,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface OwnCluster {
+  /** The name for classes that use {@link TestCluster#sharedFull()}. */
+  String SHARED_FULL = "shared full cluster";
+
   /** Classes with the same name here run one after the other, because they share a cluster. */
   String value() default "";
 }

@@ -36,6 +36,7 @@ public final class TestCluster implements AutoCloseable {
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
+  private static @Nullable TestCluster sharedFull;
 
   private final Path home;
   private final Map<String, String> settings;
@@ -54,6 +55,17 @@ public final class TestCluster implements AutoCloseable {
       shared = start();
     }
     return shared;
+  }
+
+  /** The full cluster for tests that kill its processes; starts it if it is not running. */
+  public static synchronized TestCluster sharedFull() {
+    if (sharedFull == null || !sharedFull.isOpen()) {
+      // Without held data, workers read from Redis and Cassandra in every epoch. Another cluster on
+      // this computer could take the default ports while a killed process is restarted.
+      sharedFull =
+          start(Map.of("TRAINYARD_WORKER_HELD_BYTES", "0", "TRAINYARD_PORTS", "any"), "--full");
+    }
+    return sharedFull;
   }
 
   /** Starts a cluster for one test class, which may break it. */

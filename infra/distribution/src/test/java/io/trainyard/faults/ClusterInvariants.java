@@ -121,6 +121,7 @@ final class ClusterInvariants {
         .untilAsserted(() -> assertThat(stagedFiles()).isEmpty());
     await("I8: threads and heap")
         .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
         .pollInterval(INTERVAL)
         .untilAsserted(() -> ResourceUsage.of(cluster).checkAgainst(cluster.baseLine()));
     assertThat(cluster.client().runs().list(RunQuery.all(500)).runs())

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Starts each test on an idle cluster, and checks the {@link ClusterInvariants} after it. */
-@OwnCluster("shared by all fault tests")
+@OwnCluster(OwnCluster.SHARED_FULL)
 abstract class FaultTest {
   final FaultTestCluster cluster = FaultTestCluster.shared();
   private final List<String> accepted = new CopyOnWriteArrayList<>();

@@ -63,14 +63,11 @@ final class FaultTestCluster {
   }
 
   private FaultTestCluster() {
-    // Without held data, workers read from Redis and Cassandra in every epoch. Another cluster on
-    // this computer could take the default ports while a killed process is restarted.
-    this.cluster =
-        TestCluster.start(
-            Map.of("TRAINYARD_WORKER_HELD_BYTES", "0", "TRAINYARD_PORTS", "any"), "--full");
+    this.cluster = TestCluster.sharedFull();
     this.clusterProcesses = new ClusterProcesses(cluster.home());
     this.observers = connect();
     cluster.beforeClose(() -> observers.close());
+    awaitIdle();
     client()
         .datasets()
         .add(SmallDigitsDataset.in(cluster.home().resolve("digits")), (sent, of) -> {});

@@ -16,7 +16,9 @@ import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +33,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ResumeTest {
   private static final int PER_EPOCH = 8;
+
+  /** Several tests compare their result with the same uninterrupted training. */
+  private static final Map<Variant, Uninterrupted> UNINTERRUPTED = new HashMap<>();
+
+  private record Variant(ModelType model, boolean streamed) {}
+
+  private record Uninterrupted(TrainingOutcome.Finished outcome, List<String> reports) {}
 
   private final ExecutorService fetcher = Executors.newSingleThreadExecutor();
 
@@ -48,13 +57,13 @@ class ResumeTest {
   @MethodSource("modelsAndPaths")
   void resumesInTheMiddleOfAnEpochAndAgainInTheNext(ModelType model, boolean streamed)
       throws IOException {
-    assertSame(model, streamed, SteeringSource.none(), before(5), before(PER_EPOCH + 3));
+    assertSame(model, streamed, before(5), before(PER_EPOCH + 3));
   }
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
   @MethodSource("modelsAndPaths")
   void resumesBetweenTwoEpochs(ModelType model, boolean streamed) throws IOException {
-    assertSame(model, streamed, SteeringSource.none(), before(PER_EPOCH + 1));
+    assertSame(model, streamed, before(PER_EPOCH + 1));
   }
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
@@ -63,7 +72,6 @@ class ResumeTest {
     assertSame(
         model,
         streamed,
-        SteeringSource.none(),
         (phase, training, asked) -> phase == TrainingPhase.VALIDATE && asked == 2,
         (phase, training, asked) ->
             phase == TrainingPhase.VALIDATE && training.progress().epochsDone() == 1);
@@ -74,10 +82,7 @@ class ResumeTest {
   void resumesDuringTheTestWithoutLearningMore(ModelType model, boolean streamed)
       throws IOException {
     assertSame(
-        model,
-        streamed,
-        SteeringSource.none(),
-        (phase, training, asked) -> phase == TrainingPhase.TEST && asked == 2);
+        model, streamed, (phase, training, asked) -> phase == TrainingPhase.TEST && asked == 2);
   }
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
@@ -104,8 +109,7 @@ class ResumeTest {
     TrainingOutcome.Finished resumed =
         (TrainingOutcome.Finished)
             run.runAttempt(job, Optional.of(again), SteeringSource.none(), never());
-    assertThat(hash(resumed))
-        .isEqualTo(hash(new RecordedRun().runToEnd(job, SteeringSource.none())));
+    assertThat(hash(resumed)).isEqualTo(hash(uninterrupted(model, streamed).outcome()));
   }
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
@@ -167,8 +171,7 @@ class ResumeTest {
             .runToEnd(three.continuingFrom(parent.network().state()), SteeringSource.none());
 
     assertThat(child.iteration()).isEqualTo(3 * PER_EPOCH);
-    assertThat(hash(child))
-        .isEqualTo(hash(new RecordedRun().runToEnd(three, SteeringSource.none())));
+    assertThat(hash(child)).isEqualTo(hash(uninterrupted(model, streamed).outcome()));
   }
 
   /** Sends steering requests at certain iterations. */
@@ -203,17 +206,15 @@ class ResumeTest {
   }
 
   private void assertSame(
-      ModelType model,
-      boolean streamed,
-      SteeringSource steering,
-      RecordedRun.StopCondition... stopConditions)
+      ModelType model, boolean streamed, RecordedRun.StopCondition... stopConditions)
       throws IOException {
     TrainingJob job = job(model, streamed);
-    RecordedRun whole = new RecordedRun();
+    Uninterrupted whole = uninterrupted(model, streamed);
     RecordedRun interrupted = new RecordedRun();
 
-    TrainingOutcome.Finished expected = whole.runToEnd(job, steering);
-    TrainingOutcome.Finished resumed = interrupted.runToEnd(job, steering, stopConditions);
+    TrainingOutcome.Finished expected = whole.outcome();
+    TrainingOutcome.Finished resumed =
+        interrupted.runToEnd(job, SteeringSource.none(), stopConditions);
 
     assertThat(hash(resumed)).isEqualTo(hash(expected));
     assertThat(interrupted.reports()).isEqualTo(whole.reports());
@@ -221,6 +222,18 @@ class ResumeTest {
     assertThat(resumed.trainLoss()).isEqualTo(expected.trainLoss());
     assertThat(resumed.validation()).isEqualTo(expected.validation());
     assertThat(resumed.test()).isEqualTo(expected.test());
+  }
+
+  private Uninterrupted uninterrupted(ModelType model, boolean streamed) throws IOException {
+    Variant variant = new Variant(model, streamed);
+    Uninterrupted known = UNINTERRUPTED.get(variant);
+    if (known == null) {
+      RecordedRun run = new RecordedRun();
+      TrainingOutcome.Finished outcome = run.runToEnd(job(model, streamed), SteeringSource.none());
+      known = new Uninterrupted(outcome, run.reports());
+      UNINTERRUPTED.put(variant, known);
+    }
+    return known;
   }
 
   private static byte[] bytes(RecordedRun run, TrainingJob job, RunningTraining training) {

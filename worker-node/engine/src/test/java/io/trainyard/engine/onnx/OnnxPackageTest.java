@@ -148,6 +148,8 @@ class OnnxPackageTest {
         new ArrayList<>(
             List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=ISO-8859-1",
                 "-cp",
                 onnxRuntime(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,11 +19,15 @@ class SimulationTest {
   private static final int HELPER_SEEDS = Integer.getInteger("simulation.seeds", 100);
   private static final Long ONE = Long.getLong("simulation.seed");
 
+  /** Two tests examine the simulations with faults; each seed runs once. */
+  private static final Map<Long, Simulation.Report> WITH_FAULTS = new ConcurrentHashMap<>();
+
   @Test
   void invariantsHoldDespiteFaults() {
     assertThat(
             seeds()
-                .mapToObj(Simulation::withFaults)
+                .parallel()
+                .mapToObj(SimulationTest::withFaults)
                 .filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")
         .isEmpty();
@@ -57,7 +62,7 @@ class SimulationTest {
   /** Without losses, declines and pauses the other tests would prove nothing. */
   @Test
   void faultsOfAllKindsOccur() {
-    assertThat(kinds(LongStream.rangeClosed(1, 100).mapToObj(Simulation::withFaults)))
+    assertThat(kinds(LongStream.rangeClosed(1, 100).mapToObj(SimulationTest::withFaults)))
         .containsKeys("AttemptLost", "AttemptFailed", "HandedOver", "Declined", "ClaimExpired")
         .containsKeys("CheckpointSaved", "SteerApplied", "SUCCEEDED", "FAILED", "CANCELLED")
         .containsKeys("SearchControlled", "TrialReported", "SearchEnded")
@@ -68,6 +73,10 @@ class SimulationTest {
   void sameSeedProducesTheSameResult() {
     assertThat(Simulation.withFaults(7)).isEqualTo(Simulation.withFaults(7));
     assertThat(Simulation.withHelpers(7)).isEqualTo(Simulation.withHelpers(7));
+  }
+
+  private static Simulation.Report withFaults(long seed) {
+    return WITH_FAULTS.computeIfAbsent(seed, Simulation::withFaults);
   }
 
   private static Map<String, Integer> kinds(Stream<Simulation.Report> reports) {

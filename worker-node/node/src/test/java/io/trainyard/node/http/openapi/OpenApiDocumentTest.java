@@ -13,9 +13,12 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.ServedRoutes;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -26,6 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class OpenApiDocumentTest {
   private static final Set<String> METHODS = Set.of("get", "post", "put", "delete", "patch");
+
+  /** Written and parsed once for the tests of all routes, which must not change them. */
+  private static final Map<Role, JsonNode> DOCUMENTS = new EnumMap<>(Role.class);
 
   @ParameterizedTest
   @EnumSource(Role.class)
@@ -169,6 +175,10 @@ class OpenApiDocumentTest {
   }
 
   private static JsonNode document(Role role) throws Exception {
-    return new YAMLMapper().readTree(OpenApiDocument.yaml(new ServedRoutes(role), "1.2.3"));
+    if (!DOCUMENTS.containsKey(role)) {
+      String yaml = OpenApiDocument.yaml(new ServedRoutes(role), "1.2.3");
+      DOCUMENTS.put(role, new YAMLMapper().readTree(yaml));
+    }
+    return Objects.requireNonNull(DOCUMENTS.get(role));
   }
 }
