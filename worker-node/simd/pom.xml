@@ -19,6 +19,8 @@
     <compiler.warnings>-Xlint:all</compiler.warnings>
     <test.jvm>-XX:+UseSerialGC --add-modules=jdk.incubator.vector</test.jvm>
     <test.forks>1</test.forks>
+    <!-- Vectors need the optimising compiler. -->
+    <test.jit/>
   </properties>
 
   <dependencyManagement>
