@@ -26,6 +26,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import io.trainyard.contract.run.RunQuery;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,9 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("fault")
 class HelperLossIT {
   private static final int WORKERS = 3;
-  private static final TaskRequest TASK =
-      new TaskRequest(
-          SmallDigitsDataset.NAME, 12, 48, 0.001, 7L, WORKERS, null, null, null, Map.of());
+  private static final TaskRequest TASK = task(12, 48, WORKERS);
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration FREEZE = Duration.ofSeconds(10);
@@ -81,6 +81,15 @@ class HelperLossIT {
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(TrainyardException.class)
         .until(() -> client.cluster().workers().workers(), HelperLossIT::areFree);
+  }
+
+  /** After a failed test, they would keep their slots. */
+  @AfterEach
+  void cancelRunsThatHaveNotEnded() {
+    processes.awaitAllUp();
+    client.runs().list(RunQuery.all(3)).runs().stream()
+        .filter(run -> !run.state().isTerminal())
+        .forEach(run -> client.runs().cancel(run.runId()));
   }
 
   private static boolean areFree(List<WorkerView> workers) {
@@ -178,24 +187,30 @@ class HelperLossIT {
     }
   }
 
+  /** The new process of the helper runs convolutions that its JVM has not compiled yet. */
   @Test
-  void pauseAndResumeDoNotChangeTheModel() {
-    String run = startRun();
+  void pauseAndKilledHelperDoNotChangeACnn() {
+    TaskRequest task = task(4, 48, WORKERS);
+    String expected = modelOf(awaitEnd(submit(ModelType.CNN, task)));
+    String run = submit(ModelType.CNN, task);
+    awaitRun(run, HelperLossIT::hasAllWorkers);
 
+    processes.kill(helperOf(run));
     client.runs().pause(run);
     awaitRun(run, view -> view.state() == RunState.PAUSED);
+    awaitAllWorkers();
     client.runs().resume(run);
 
-    assertSameModel(run, 2);
+    assertThat(modelOf(awaitEnd(run))).isEqualTo(expected);
   }
 
   @Test
   void waitingRunTakesAHelperBackUntilItEnds() {
-    String shared = client.runs().submit(ModelType.CNN, endless(null)).runId();
+    String shared = submit(ModelType.CNN, task(1000, 96, null));
     awaitRun(shared, HelperLossIT::hasAllWorkers);
 
     long submitted = FaultMeasurement.now();
-    String other = client.runs().submit(ModelType.MLP, endless(1)).runId();
+    String other = submit(ModelType.MLP, task(1000, 96, 1));
     awaitRun(other, view -> view.state() == RunState.RUNNING);
     assertThat(Duration.ofNanos(FaultMeasurement.now() - submitted))
         .isLessThan(CHECKPOINT_INTERVAL);
@@ -203,7 +218,7 @@ class HelperLossIT {
     client.runs().cancel(other);
     RunView again = awaitRun(shared, HelperLossIT::hasAllWorkers);
     int epoch = Objects.requireNonNull(again.progress()).epoch();
-    client.runs().steer(shared, new SteerRequest(null, epoch + 3));
+    client.runs().steer(shared, new SteerRequest(null, epoch + 6));
 
     RunResult result = Objects.requireNonNull(awaitEnd(shared).result());
     assertThat(result.workers())
@@ -234,6 +249,9 @@ class HelperLossIT {
         UnsupervisedNode.worker(
             observed, "worker-small", Map.of("TRAINYARD_WORKER_HELD_BYTES", "0"))) {
       assertThat(modelOf(awaitEnd(submitForFourWorkers()))).isEqualTo(expected);
+      assertThat(UnsupervisedNode.folder(observed, small.name()).resolve("log"))
+          .content()
+          .contains("does not fit into this worker's memory");
     }
   }
 
@@ -242,20 +260,21 @@ class HelperLossIT {
   }
 
   private static String submitForFourWorkers() {
-    TaskRequest task =
-        new TaskRequest(
-            SmallDigitsDataset.NAME, 12, 48, 0.001, 7L, WORKERS + 1, null, null, null, Map.of());
-    return client.runs().submit(ModelType.MLP, task).runId();
+    return submit(ModelType.MLP, task(12, 48, WORKERS + 1));
   }
 
-  private static TaskRequest endless(@Nullable Integer workers) {
+  private static String submit(ModelType model, TaskRequest task) {
+    return client.runs().submit(model, task).runId();
+  }
+
+  private static TaskRequest task(int epochs, int batchSize, @Nullable Integer workers) {
     return new TaskRequest(
-        SmallDigitsDataset.NAME, 1000, 96, 0.001, 7L, workers, null, null, null, Map.of());
+        SmallDigitsDataset.NAME, epochs, batchSize, 0.001, 7L, workers, null, null, null, Map.of());
   }
 
   /** Starts a run, and waits until all workers contribute to it. */
   private static String startRun() {
-    String run = client.runs().submit(ModelType.MLP, TASK).runId();
+    String run = submit(ModelType.MLP, TASK);
     awaitRun(run, HelperLossIT::hasAllWorkers);
     return run;
   }

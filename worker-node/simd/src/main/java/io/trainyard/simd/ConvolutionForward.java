@@ -126,7 +126,7 @@ final class ConvolutionForward {
     b3.intoArray(sums, 3 * BLOCK + LANES);
   }
 
-  /** Of equal sums, the first wins. NaN passes, so that a training that diverges is noticed. */
+  /** Of equal sums, the first wins. If all are NaN, so is the result: the training has diverged. */
   private void pool(float[] output, float[] winners, int to) {
     for (int lane = 0; lane < BLOCK; lane += LANES) {
       FloatVector best = FloatVector.fromArray(FLOATS, sums, lane);

@@ -1,14 +1,14 @@
 package io.trainyard.simd;
 
 /** Sums up the gradient of a convolution's parameters over the items of a batch. */
-sealed interface ConvolutionGradient permits DenseGradient, SparseGradient {
+sealed interface ConvolutionGradient permits DenseConvolutionGradient, SparseConvolutionGradient {
   /** Up to this number of channels, finding the patches that have an error takes too long. */
-  int MOST_CHANNELS_FOR_DENSE = 4;
+  int MAX_DENSE_CHANNELS = 4;
 
   static ConvolutionGradient of(ConvolutionShape shape) {
-    return shape.channels() <= MOST_CHANNELS_FOR_DENSE
-        ? new DenseGradient(shape)
-        : new SparseGradient(shape);
+    return shape.channels() <= MAX_DENSE_CHANNELS
+        ? new DenseConvolutionGradient(shape)
+        : new SparseConvolutionGradient(shape);
   }
 
   /** Starts a batch. */

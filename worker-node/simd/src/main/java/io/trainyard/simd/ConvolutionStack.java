@@ -14,6 +14,12 @@ public final class ConvolutionStack {
   /** Vectors are read and written whole, even at the end of an array. */
   private static final int SLACK = Math.max(ConvolutionForward.BLOCK, WeightedPatches.STRIP);
 
+  /** The layers keep the parameters in several orders, with indexes between them. */
+  private static final int COPIES_OF_PARAMETERS = 5;
+
+  private final List<ConvolutionShape> shapes = new ArrayList<>();
+
+  /** Created by the first batch: a stack that is never used takes no memory. */
   private final List<Layer> layers = new ArrayList<>();
 
   /** The input of each item of the batch. Like the layers' lists, it grows to the largest batch. */
@@ -46,37 +52,37 @@ public final class ConvolutionStack {
    * @throws IllegalArgumentException if the items are too small for so many convolutions
    */
   public ConvolutionStack(int channels, int height, int width, List<Integer> filters) {
-    layers.add(new Layer(new ConvolutionShape(height, width, channels, filters.get(0)), 0, inputs));
-    for (int count : filters.subList(1, filters.size())) {
-      layers.add(new Layer(last().shape.next(count), parameters(), last().outputs));
-    }
+    shapes.add(new ConvolutionShape(height, width, channels, filters.get(0)));
+    filters.stream().skip(1).forEach(count -> shapes.add(shapes.get(shapes.size() - 1).next(count)));
   }
 
   public int parameters() {
-    return last().firstParameter + last().shape.parameters();
+    return shapes.stream().mapToInt(ConvolutionShape::parameters).sum();
   }
 
   /** The number of inputs for each item. */
   public int inputs() {
-    return layers.get(0).shape.inputs();
+    return shapes.get(0).inputs();
   }
 
   /** The number of outputs for each item. */
   public int outputs() {
-    return last().shape.outputs();
+    return shapes.get(shapes.size() - 1).outputs();
   }
 
   /** The heap that the stack needs for a batch, and keeps afterwards. */
   public long bytes(long items) {
-    long results = layers.stream().mapToLong(layer -> 2L * layer.shape.outputs()).sum();
-    return items * Float.BYTES * (inputs() + results);
+    long results = shapes.stream().mapToLong(shape -> 2L * shape.outputs()).sum();
+    // One item's errors take about as much as two more items.
+    long numbers = (items + 2) * (inputs() + results) + (long) COPIES_OF_PARAMETERS * parameters();
+    return Float.BYTES * numbers;
   }
 
   /** Computes the output of a batch, and keeps what {@link #backward} needs. */
   public void forward(float[] parameters, float[] input, int items, float[] output) {
     makeRoom(items);
     layers.forEach(layer -> layer.forward.load(parameters, layer.firstParameter));
-    ConvolutionShape first = layers.get(0).shape;
+    ConvolutionShape first = shapes.get(0);
     int pixels = first.height() * first.width();
     for (int item = 0; item < items; item++) {
       transpose(input, item * first.inputs(), first.channels(), pixels, inputs.get(item), 0);
@@ -120,6 +126,12 @@ public final class ConvolutionStack {
   }
 
   private void makeRoom(int items) {
+    for (ConvolutionShape shape : shapes.subList(layers.size(), shapes.size())) {
+      layers.add(
+          layers.isEmpty()
+              ? new Layer(shape, 0, inputs)
+              : new Layer(shape, last().firstParameter + last().shape.parameters(), last().outputs));
+    }
     while (inputs.size() < items) {
       inputs.add(new float[inputs() + SLACK]);
       for (Layer layer : layers) {

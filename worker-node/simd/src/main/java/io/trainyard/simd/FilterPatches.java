@@ -12,19 +12,19 @@ final class FilterPatches {
   private final float[] numbers;
 
   /** For each weight in the order of the parameters, its index in {@link #numbers}. */
-  private final int[] places;
+  private final int[] indexes;
 
   private final int firstWeight;
 
   FilterPatches(ConvolutionShape shape) {
     this.row = ((shape.patchRow() - 1) / STRIP + 1) * STRIP;
     this.numbers = new float[shape.filters() * SIDE * row];
-    this.places = new int[shape.filters() * shape.weights()];
+    this.indexes = new int[shape.filters() * shape.weights()];
     this.firstWeight = shape.firstWeight(0);
     int[] order = shape.weightOrder();
     for (int filter = 0; filter < shape.filters(); filter++) {
       for (int i = 0; i < order.length; i++) {
-        places[filter * order.length + order[i]] =
+        indexes[filter * order.length + order[i]] =
             start(filter) + i / shape.patchRow() * row + i % shape.patchRow();
       }
     }
@@ -46,15 +46,15 @@ final class FilterPatches {
 
   /** Takes the weights from the convolution's parameters, which start at an index. */
   void copyFrom(float[] parameters, int from) {
-    for (int i = 0; i < places.length; i++) {
-      numbers[places[i]] = parameters[from + firstWeight + i];
+    for (int i = 0; i < indexes.length; i++) {
+      numbers[indexes[i]] = parameters[from + firstWeight + i];
     }
   }
 
   /** The opposite of {@link #copyFrom}. */
   void copyTo(float[] parameters, int to) {
-    for (int i = 0; i < places.length; i++) {
-      parameters[to + firstWeight + i] = numbers[places[i]];
+    for (int i = 0; i < indexes.length; i++) {
+      parameters[to + firstWeight + i] = numbers[indexes[i]];
     }
   }
 }

@@ -49,7 +49,7 @@ public final class ReluMaxPooling extends SubsamplingLayer implements Releasable
     long[] shape = {input.size(0), input.size(1), input.size(2) / 2, input.size(3) / 2};
     INDArray output =
         workspaceMgr.createUninitialized(ArrayType.ACTIVATIONS, DataType.FLOAT, shape, 'c');
-    pass.forward(NativeArrays.rowMajor(input), output);
+    pass.forward(NativeArrays.rowMajor(input), output, training);
     return output;
   }
 

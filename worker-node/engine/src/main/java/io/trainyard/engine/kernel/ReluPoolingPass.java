@@ -1,6 +1,8 @@
 package io.trainyard.engine.kernel;
 
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.bytedeco.javacpp.IntPointer;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
@@ -21,7 +23,9 @@ final class ReluPoolingPass {
   private final int[] input;
   private final int[] output;
   private final int[] places;
-  private final IntPointer allPlaces;
+
+  /** Only a network that learns needs them. */
+  private @Nullable IntPointer allPlaces;
 
   ReluPoolingPass(long planes, int height, int width) {
     this.planes = planes;
@@ -33,12 +37,13 @@ final class ReluPoolingPass {
     this.input = new int[group * height * width + 1];
     this.output = new int[group * pooledLength];
     this.places = new int[output.length];
-    this.allPlaces = new IntPointer(planes * pooledLength);
   }
 
   /** Frees the native memory; this object cannot be used afterwards. */
   void release() {
-    allPlaces.deallocate();
+    if (allPlaces != null) {
+      allPlaces.deallocate();
+    }
   }
 
   boolean fits(INDArray batch) {
@@ -47,8 +52,15 @@ final class ReluPoolingPass {
         && batch.size(3) == width;
   }
 
-  /** Computes the output from the input, both ordered by item, channel, row, column. */
-  void forward(INDArray source, INDArray target) {
+  /**
+   * Computes the output from the input, both ordered by item, channel, row, column.
+   *
+   * @param training whether a backward pass follows
+   */
+  void forward(INDArray source, INDArray target, boolean training) {
+    if (training && allPlaces == null) {
+      allPlaces = new IntPointer(planes * pooledLength);
+    }
     IntPointer from = bits(source);
     IntPointer to = bits(target);
     for (long first = 0; first < planes; first += group) {
@@ -60,7 +72,9 @@ final class ReluPoolingPass {
         }
       }
       to.position(first * pooledLength).put(output, 0, count * pooledLength);
-      allPlaces.position(first * pooledLength).put(places, 0, count * pooledLength);
+      if (allPlaces != null) {
+        allPlaces.position(first * pooledLength).put(places, 0, count * pooledLength);
+      }
     }
   }
 
@@ -82,12 +96,13 @@ final class ReluPoolingPass {
 
   /** Computes the input's error from the output's after a forward pass. */
   void backward(INDArray outputError, INDArray inputError) {
+    IntPointer maxima = Objects.requireNonNull(allPlaces, "no forward pass of a training");
     IntPointer from = bits(outputError);
     IntPointer to = bits(inputError);
     for (long first = 0; first < planes; first += group) {
       int count = (int) Math.min(group, planes - first);
       from.position(first * pooledLength).get(output, 0, count * pooledLength);
-      allPlaces.position(first * pooledLength).get(places, 0, count * pooledLength);
+      maxima.position(first * pooledLength).get(places, 0, count * pooledLength);
       Arrays.fill(input, 0);
       for (int i = 0; i < count * pooledLength; i++) {
         input[places[i]] = output[i];

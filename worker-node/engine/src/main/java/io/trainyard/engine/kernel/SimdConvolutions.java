@@ -15,20 +15,18 @@ public final class SimdConvolutions {
   private static final long MAX_BYTES = 64L << 20;
 
   private final ConvolutionStack stack;
-  private final float[] parameters;
-  private final float[] gradient;
+  private float[] parameters = new float[0];
+  private float[] gradient = new float[0];
   private float[] inputs = new float[0];
   private float[] outputs = new float[0];
 
   public SimdConvolutions(ConvolutionStack stack) {
     this.stack = stack;
-    this.parameters = new float[stack.parameters()];
-    this.gradient = new float[stack.parameters()];
   }
 
   public boolean supports(long items) {
-    long copies = (long) Float.BYTES * (stack.inputs() + stack.outputs());
-    return stack.bytes(items) + items * copies <= MAX_BYTES;
+    long ownNumbers = items * (stack.inputs() + stack.outputs()) + 2L * stack.parameters();
+    return stack.bytes(items) + Float.BYTES * ownNumbers <= MAX_BYTES;
   }
 
   /**
@@ -41,6 +39,8 @@ public final class SimdConvolutions {
     if (inputs.length < items * stack.inputs()) {
       inputs = new float[items * stack.inputs()];
       outputs = new float[items * stack.outputs()];
+      parameters = new float[stack.parameters()];
+      gradient = new float[stack.parameters()];
     }
     NativeArrays.pointer(networkParameters).get(parameters, 0, parameters.length);
     NativeArrays.pointer(NativeArrays.rowMajor(input)).get(inputs, 0, items * stack.inputs());

@@ -31,7 +31,7 @@ import org.nd4j.linalg.factory.Nd4j;
  *       (about 370 MB) are unpacked once; it must be permanent and allow execution. The default is
  *       {@code ~/.javacpp/cache};
  *   <li>{@code --add-modules=jdk.incubator.vector}: without it, several workers train a CNN with
- *       the slower layers of a single one.
+ *       the slower layers of one worker.
  * </ul>
  */
 public final class NativeRuntime {

@@ -44,7 +44,7 @@ class ReluPoolingPassTest {
       outputError[i] = 7 + i;
     }
 
-    pass.forward(Nd4j.createFromArray(twice(input)), pooled);
+    pass.forward(Nd4j.createFromArray(twice(input)), pooled, /* training= */ true);
     pass.backward(Nd4j.createFromArray(twice(outputError)), error);
 
     // Arrays distinguish 0 from -0.

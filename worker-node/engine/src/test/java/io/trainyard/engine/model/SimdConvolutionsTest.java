@@ -16,6 +16,8 @@ import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.List;
+import io.trainyard.simd.ConvolutionStack;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +96,8 @@ class SimdConvolutionsTest {
 
     assertThat(convolutions.supports(512)).isTrue();
     assertThat(convolutions.supports(2048)).isFalse();
+    ConvolutionStack wide = new ConvolutionStack(1, 28, 28, List.of(512, 512, 512));
+    assertThat(new SimdConvolutions(wide).supports(1)).isFalse();
   }
 
   private static Hyperparameters settings(String options) throws IOException {

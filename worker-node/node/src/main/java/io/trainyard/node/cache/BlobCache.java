@@ -74,7 +74,7 @@ public final class BlobCache {
   }
 
   /**
-   * Returns the raw bytes of a chunk in the array that it gets for their size. Shares no request
+   * Returns the raw bytes of a chunk in an array of their length from {@code arrays}. Shares no request
    * with other readers, so the caller may overwrite the array later.
    */
   public CachedBlob readInto(String id, IntFunction<byte[]> arrays) {

@@ -31,7 +31,7 @@ public record BlobRetention(
     return run != null && isRunDeleted.test(run) ? new Delays(Duration.ZERO, ofDeletedRuns) : USUAL;
   }
 
-  /** An import that stores the same bytes, and will reference them, removes the attempt. */
+  /** False for an imported copy, which has no attempt attribute and will get a reference. */
   boolean isDropped(BlobRecord blob) {
     return blob.kind() == BlobKind.CHECKPOINT
         && blob.attributes().containsKey(BlobRecord.ATTEMPT)

@@ -12,7 +12,7 @@ import jdk.incubator.vector.FloatVector;
  * The gradient of a convolution with few channels. Each lane is a filter, and all patches are
  * multiplied, those that lost with zero. Not thread-safe.
  */
-final class DenseGradient implements ConvolutionGradient {
+final class DenseConvolutionGradient implements ConvolutionGradient {
   private final ConvolutionShape shape;
   private final int[] patchStarts;
 
@@ -22,7 +22,7 @@ final class DenseGradient implements ConvolutionGradient {
   /** The errors of one group of filters, for each patch of each window. */
   private final float[] errors;
 
-  DenseGradient(ConvolutionShape shape) {
+  DenseConvolutionGradient(ConvolutionShape shape) {
     this.shape = shape;
     int[] windows = shape.windowStarts();
     int[] inWindow = shape.patchStarts();

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * and only if the ReLU let it pass. That is about one patch in ten, and this class skips the
  * others. Not thread-safe.
  */
-final class SparseGradient implements ConvolutionGradient {
+final class SparseConvolutionGradient implements ConvolutionGradient {
   private final ConvolutionShape shape;
   private final int[] windowStarts;
   private final int[] patchStarts;
@@ -17,7 +17,7 @@ final class SparseGradient implements ConvolutionGradient {
   private final float[] biasGradient;
   private final WeightedPatches winningPatches;
 
-  SparseGradient(ConvolutionShape shape) {
+  SparseConvolutionGradient(ConvolutionShape shape) {
     this.shape = shape;
     this.windowStarts = shape.windowStarts();
     this.patchStarts = Arrays.copyOf(shape.patchStarts(), NO_WINNER + 1);
