@@ -55,6 +55,6 @@ public enum BlobCompression {
     return decode(stored, byte[]::new);
   }
 
-  /** The same; if it needs an array, it overwrites the one that it gets for the size. */
+  /** The same; if it needs an array, it overwrites one from {@code arrays}. */
   abstract Optional<ByteBuffer> decode(ByteBuffer stored, IntFunction<byte[]> arrays);
 }
