@@ -136,6 +136,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
         new CommandContext(
             TerminalOutput.of(console), ChosenCluster.localCluster(console), Clock.systemUTC());
     CommandLine commands = ClientCommands.addTo(new CommandLine(CommandSpec.create()), context);
+    commands.setCaseInsensitiveEnumValuesAllowed(true);
     commands.execute("runs");
     commands.execute("dataset", "list");
   }

@@ -24,11 +24,10 @@ class SimulationTest {
 
   @Test
   void invariantsHoldDespiteFaults() {
-    assertThat(
-            seeds()
-                .parallel()
-                .mapToObj(SimulationTest::withFaults)
-                .filter(report -> !report.violations().isEmpty()))
+    List<Simulation.Report> reports =
+        seeds().parallel().mapToObj(SimulationTest::withFaults).toList();
+
+    assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")
         .isEmpty();
   }
