@@ -304,7 +304,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Starts and stops a local cluster once, to create the class archives that make later starts faster. -->
+        <!-- Starts and stops a local cluster and the control center once, to create the class archives that make later starts faster. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -331,6 +331,7 @@
                 <argument>${trainyard.home}/lib/launcher/*</argument>
                 <argument>io.trainyard.launcher.Main</argument>
                 <argument>rehearse</argument>
+                <argument>--window</argument>
               </arguments>
             </configuration>
           </execution>

@@ -5,6 +5,7 @@ import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
 import io.trainyard.launcher.cli.doctor.WindowLibraries;
 import java.nio.file.Path;
+import java.util.logging.Logger;
 import javafx.application.Application;
 
 /**
@@ -12,6 +13,9 @@ import javafx.application.Application;
  * start such a class when JavaFX is on the class path.
  */
 public final class DesktopMain {
+  /** A field, because the logging of Java forgets the filter of a logger that nobody holds. */
+  private static final Logger JAVAFX_LOG = Logger.getLogger("javafx");
+
   private DesktopMain() {}
 
   public static void main(String[] args) {
@@ -21,6 +25,10 @@ public final class DesktopMain {
     if (args.length == 1 && args[0].equals("--rehearse")) {
       StartupRehearsal.request();
     }
+    DesktopApp.prepare();
+    // JavaFX warns at each start that it is on the class path, which is intended.
+    JAVAFX_LOG.setFilter(
+        entry -> !String.valueOf(entry.getMessage()).startsWith("Unsupported JavaFX configuration"));
     try {
       Application.launch(DesktopApp.class);
       // Tells `trainyard desktop` that the window is closed, before the JVM writes its archive.

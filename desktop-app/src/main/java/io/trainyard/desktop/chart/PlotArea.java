@@ -113,7 +113,8 @@ final class PlotArea {
     if (!yAxis.equals(plot.getRangeAxis())) {
       plot.setRangeAxis(yAxis);
     }
-    chart.setNotify(true);
+    // An empty chart is hidden, but JavaFX carries out the drawing of a hidden canvas, too.
+    chart.setNotify(!frame.isEmpty());
   }
 
   /** Returns false if the size is unchanged. */

@@ -173,6 +173,11 @@ public final class PointSeries {
     return IntStream.range(0, size).mapToObj(this::get).toList();
   }
 
+  /** The values of {@link #points}. */
+  public synchronized double[] values() {
+    return Arrays.copyOf(values, size);
+  }
+
   /**
    * Like {@link #points}, but points of a thinned part of the series have the mean of that part.
    */

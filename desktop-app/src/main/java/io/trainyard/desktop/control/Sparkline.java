@@ -1,5 +1,7 @@
 package io.trainyard.desktop.control;
 
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.Polyline;
@@ -7,6 +9,9 @@ import javafx.scene.shape.Polyline;
 /** A small curve without axes. It takes the series colour of its parent. */
 public final class Sparkline extends Region {
   private static final int MAX_POINTS = 120;
+
+  /** Closer points only thicken the line, and take long to draw in every row of a table. */
+  private static final int PIXELS_PER_POINT = 2;
 
   private final Polyline line = new Polyline();
   private final Polygon area = new Polygon();
@@ -24,19 +29,19 @@ public final class Sparkline extends Region {
 
   /** Shows the values; it needs at least two. */
   public void show(double[] newValues) {
-    values = thinned(newValues);
+    values = newValues.clone();
     requestLayout();
   }
 
   /** Averages neighbours, so that the shape of the whole curve remains. */
-  static double[] thinned(double[] all) {
-    if (all.length <= MAX_POINTS) {
-      return all.clone();
+  private static double[] thinned(double[] all, int most) {
+    if (all.length <= most) {
+      return all;
     }
-    double[] thin = new double[MAX_POINTS];
-    for (int i = 0; i < MAX_POINTS; i++) {
-      int from = (int) ((long) i * all.length / MAX_POINTS);
-      int to = (int) ((long) (i + 1) * all.length / MAX_POINTS);
+    double[] thin = new double[most];
+    for (int i = 0; i < most; i++) {
+      int from = (int) ((long) i * all.length / most);
+      int to = (int) ((long) (i + 1) * all.length / most);
       double sum = 0;
       for (int j = from; j < to; j++) {
         sum += all[j];
@@ -48,26 +53,33 @@ public final class Sparkline extends Region {
 
   @Override
   protected void layoutChildren() {
-    line.getPoints().clear();
-    area.getPoints().clear();
-    if (values.length < 2 || getWidth() < 2) {
+    int most = Math.min(MAX_POINTS, (int) getWidth() / PIXELS_PER_POINT);
+    if (values.length < 2 || most < 2) {
+      line.getPoints().clear();
+      area.getPoints().clear();
       return;
     }
+    List<Double> points = coordinates(thinned(values, most));
+    line.getPoints().setAll(points);
+    points.addAll(List.of(getWidth(), getHeight(), 0.0, getHeight()));
+    area.getPoints().setAll(points);
+  }
+
+  /** The x and y of each value, one after the other. */
+  private List<Double> coordinates(double[] shown) {
     double low = Double.MAX_VALUE;
     double high = -Double.MAX_VALUE;
-    for (double value : values) {
+    for (double value : shown) {
       low = Math.min(low, value);
       high = Math.max(high, value);
     }
     double span = Math.max(high - low, 1e-9);
     double height = getHeight() - 4;
-    area.getPoints().addAll(0.0, getHeight());
-    for (int i = 0; i < values.length; i++) {
-      double x = getWidth() * i / (values.length - 1);
-      double y = 2 + height * (0.88 - 0.88 * (values[i] - low) / span);
-      line.getPoints().addAll(x, y);
-      area.getPoints().addAll(x, y);
+    List<Double> points = new ArrayList<>(2 * shown.length + 4);
+    for (int i = 0; i < shown.length; i++) {
+      points.add(getWidth() * i / (shown.length - 1));
+      points.add(2 + height * (0.88 - 0.88 * (shown[i] - low) / span));
     }
-    area.getPoints().addAll(getWidth(), getHeight());
+    return points;
   }
 }

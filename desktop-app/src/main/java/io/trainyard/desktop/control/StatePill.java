@@ -4,12 +4,22 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 
 /** A coloured dot and the name of a state; a tooltip can explain it. */
 public final class StatePill extends Label {
+  private static final Map<StatusTone, PseudoClass> TONES =
+      Stream.of(StatusTone.values())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  tone -> tone, tone -> PseudoClass.getPseudoClass(tone.style())));
+
   public StatePill() {
     getStyleClass().add("pill");
     Region dot = new Region();
@@ -47,8 +57,7 @@ public final class StatePill extends Label {
 
   public void show(StatusTone tone, String state) {
     setText(state);
-    if (!getStyleClass().contains(tone.style())) {
-      tone.applyTo(this);
-    }
+    // Not a style class: after each change of those, JavaFX matches all styles again.
+    TONES.forEach((other, style) -> pseudoClassStateChanged(style, other == tone));
   }
 }

@@ -14,7 +14,7 @@ public enum StatusTone {
   DANGER,
   NEUTRAL;
 
-  /** The name of its style class. */
+  /** The name of its style class and pseudo-class. */
   public String style() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -8,6 +8,7 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.launcher.home.PrivateFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,6 +40,15 @@ public final class DesktopSettingsStore {
     this.settings = new ReadOnlyObjectWrapper<>(first);
     this.current = first;
     this.writable = writable;
+  }
+
+  /** Lets Jackson learn how to read settings, so that {@link #open} is quick. For any thread. */
+  public static void prepare() {
+    try {
+      read(Json.tree(Json.bytes(DesktopSettings.DEFAULTS)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Reads the file. If it is missing, damaged or from a newer version, the defaults apply. */

@@ -43,6 +43,11 @@ record ApplicationSession(
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationSession.class);
   private static final String FILE = "desktop.json";
 
+  /** Does the slow part of {@link #open} ahead, from any thread; loading this class starts logging. */
+  static void prepare() {
+    DesktopSettingsStore.prepare();
+  }
+
   /**
    * Opens the home folder that the environment selects.
    *

@@ -24,16 +24,25 @@ public final class DesktopApp extends Application {
     this.environment = Map.copyOf(environment);
   }
 
+  /** Sets up logging and JSON on another thread, which can work while JavaFX starts. */
+  public static void prepare() {
+    Thread thread = new Thread(ApplicationSession::prepare, "prepare");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
   @Override
   public void start(Stage stage) {
     StyleSheets.loadFonts();
     ApplicationSession opened =
         ApplicationSession.open(environment, page -> getHostServices().showDocument(page));
     session = opened;
+    // The first answer of the cluster can then be there for the first frame.
+    opened.connection().start();
+    StyleSheets.applyToControls(opened.activeTheme().theme().get());
     MainWindow main = new MainWindow(stage, opened);
     window = main;
     main.show();
-    opened.connection().start();
     Optional<Path> pictures = Screenshots.requestedFolder();
     pictures.ifPresent(folder -> new Screenshots(main, stage, opened, folder).start());
     if (StartupRehearsal.isRequested()) {

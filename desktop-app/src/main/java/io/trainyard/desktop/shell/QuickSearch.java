@@ -31,6 +31,7 @@ final class QuickSearch {
   private final StackPane overlay = new StackPane();
   private final TextField field = new TextField();
   private final ListView<SearchResult> list = new ListView<>();
+  private final VBox box = new VBox(field, list);
   private final Runnable focusPage;
   private @Nullable Node focusBefore;
 
@@ -58,10 +59,8 @@ final class QuickSearch {
     list.setFocusTraversable(false);
     list.setOnMouseClicked(event -> choose());
     list.setPrefHeight(340);
-    VBox box = new VBox(field, list);
     box.getStyleClass().add("search-panel");
     overlay.getStyleClass().add("search-overlay");
-    overlay.getChildren().add(box);
     overlay.setVisible(false);
     overlay.setOnMousePressed(
         event -> {
@@ -78,6 +77,10 @@ final class QuickSearch {
   void open() {
     if (!overlay.isVisible()) {
       focusBefore = overlay.getScene().getFocusOwner();
+    }
+    if (overlay.getChildren().isEmpty()) {
+      // Not earlier: styling the field and the list would delay the first frame of the window.
+      overlay.getChildren().add(box);
     }
     overlay.setVisible(true);
     field.clear();

@@ -14,7 +14,7 @@ import javafx.util.Duration;
  */
 public final class StartupRehearsal {
   private static final String PROPERTY = "trainyard.rehearsal";
-  private static final Duration PAGE_TIME = Duration.seconds(1);
+  private static final Duration PAGE_TIME = Duration.millis(200);
 
   private final MainWindow window;
   private final Queue<PageName> pages = new ArrayDeque<>(List.of(PageName.values()));
@@ -26,6 +26,14 @@ public final class StartupRehearsal {
   /** Requests the rehearsal. Call it before JavaFX starts. */
   public static void request() {
     System.setProperty(PROPERTY, "true");
+    Thread.setDefaultUncaughtExceptionHandler(StartupRehearsal::fail);
+  }
+
+  /** Ends at once, because JavaFX would go on with a window that nobody can close. */
+  private static void fail(Thread thread, Throwable failure) {
+    System.err.println("The control center failed in the thread " + thread.getName() + ":");
+    failure.printStackTrace(System.err);
+    Runtime.getRuntime().halt(1);
   }
 
   static boolean isRequested() {

@@ -38,11 +38,19 @@ public final class StyleSheets {
 
   /** Applies a theme to a scene. */
   public static void apply(Scene scene, Theme theme) {
+    applyToControls(theme);
+    scene.getStylesheets().setAll(sheets(theme));
+  }
+
+  /**
+   * Sets the basic look of all controls. Call it before the first control is created, or JavaFX
+   * first loads its own, large style sheet.
+   */
+  public static void applyToControls(Theme theme) {
     Application.setUserAgentStylesheet(
         theme == Theme.DARK
             ? new PrimerDark().getUserAgentStylesheet()
             : new PrimerLight().getUserAgentStylesheet());
-    scene.getStylesheets().setAll(sheets(theme));
   }
 
   /** The style sheets of a theme, for pop-up windows. */

@@ -20,6 +20,7 @@ import io.trainyard.launcher.cli.soak.SoakCommand;
 import io.trainyard.launcher.cli.worker.WorkerCommand;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,7 +76,22 @@ public final class Main implements Callable<Integer> {
   }
 
   public static void main(String[] args) {
-    System.exit(commandLine(Console.ofThisProcess()).execute(args));
+    Console console = Console.ofThisProcess();
+    boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
+    System.exit(
+        windowOnly && DesktopCommand.canOpen(console)
+            ? openWindow(console)
+            : commandLine(console).execute(args));
+  }
+
+  /** Leaves out picocli, which needs half a second to read the annotations of all commands. */
+  private static int openWindow(Console console) {
+    ChosenCluster cluster = new ChosenCluster(console);
+    try {
+      return new DesktopCommand(console, cluster).call();
+    } catch (Exception e) {
+      return new CommandFailureHandler(console, cluster).report(e);
+    }
   }
 
   /** All commands, connected to this console. */
@@ -108,9 +124,8 @@ public final class Main implements Callable<Integer> {
   /** Opens the control center, or prints the help if there is no display. */
   @Override
   public Integer call() throws Exception {
-    DesktopCommand desktop = new DesktopCommand(console, cluster);
-    if (desktop.canOpen()) {
-      return desktop.call();
+    if (DesktopCommand.canOpen(console)) {
+      return new DesktopCommand(console, cluster).call();
     }
     spec.commandLine().usage(spec.commandLine().getOut());
     return 0;

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -28,7 +30,8 @@ final class ChartedRuns {
 
   private final Set<String> hidden = new HashSet<>();
   private final Set<String> added = new HashSet<>();
-  private List<RunView> listed = List.of();
+  private Supplier<Stream<RunView>> listed = Stream::empty;
+  private List<RunView> runs = List.of();
 
   /** The index of the series colour of each run in the charts, by its id. */
   Map<String, Integer> colours() {
@@ -41,19 +44,22 @@ final class ChartedRuns {
 
   /** The runs in the charts, in the order of the table. */
   List<RunView> runs() {
-    return listed.stream().filter(run -> colours().containsKey(run.runId())).toList();
+    return runs;
   }
 
-  /** Chooses the runs again after a change of the table. A run that stays keeps its colour. */
-  void update(List<RunView> inTable) {
+  /**
+   * Chooses the runs again after a change of the table. A run that stays keeps its colour.
+   *
+   * @param inTable its runs in their order; a stream, because the first ones usually suffice
+   */
+  void update(Supplier<Stream<RunView>> inTable) {
     listed = inTable;
-    List<String> ids = listed.stream().map(RunView::runId).distinct().toList();
-    List<String> wanted = new ArrayList<>(ids.stream().filter(added::contains).toList());
-    ids.stream()
-        .limit(MOST)
-        .filter(id -> !hidden.contains(id) && !added.contains(id))
-        .forEach(wanted::add);
+    List<String> wanted = new ArrayList<>();
+    ids().filter(added::contains).limit(added.size()).forEach(wanted::add);
+    ids().limit(MOST).filter(id -> !hidden.contains(id) && !added.contains(id)).forEach(wanted::add);
     Set<String> charted = wanted.stream().limit(MOST).collect(Collectors.toSet());
+    runs =
+        listed.get().filter(run -> charted.contains(run.runId())).distinct().limit(charted.size()).toList();
     Map<String, Integer> next = new HashMap<>(colours());
     next.keySet().retainAll(charted);
     wanted.stream()
@@ -63,6 +69,11 @@ final class ChartedRuns {
     if (!next.equals(colours())) {
       colours.set(Map.copyOf(next));
     }
+  }
+
+  /** Each id once: the row of a group stands for its best run, which may have a row, too. */
+  private Stream<String> ids() {
+    return listed.get().map(RunView::runId).distinct();
   }
 
   private static int freeColour(Map<String, Integer> taken) {

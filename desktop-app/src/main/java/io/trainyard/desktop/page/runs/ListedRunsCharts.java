@@ -11,26 +11,30 @@ import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.CardTabs;
 import io.trainyard.desktop.page.run.ChartFactory;
-import io.trainyard.desktop.page.run.RunTelemetry;
-import io.trainyard.desktop.task.UiThread;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 
 /**
  * Charts beside the table of runs: the curves of some runs, and a result over a setting. They draw
  * only while they are visible. Use it on the JavaFX thread.
  */
 final class ListedRunsCharts implements AutoCloseable {
+  private static final Duration DRAWING_DELAY = Duration.millis(100);
+
   private final Translations texts;
   private final RunCurves curves;
   private final ChartedRuns charted;
@@ -42,10 +46,10 @@ final class ListedRunsCharts implements AutoCloseable {
   private final StackPane both = new StackPane();
   private final RunScatterView scatter;
   private final PanelCard card;
+  private final PauseTransition drawing = new PauseTransition(DRAWING_DELAY);
   private List<RunView> matching = List.of();
   private boolean active;
   private boolean curvesChosen;
-  private boolean drawingRequested;
 
   ListedRunsCharts(
       PageContext context, RunSettings settings, RunCurves curves, ChartedRuns charted) {
@@ -60,6 +64,7 @@ final class ListedRunsCharts implements AutoCloseable {
     CardTabs tabs = new CardTabs();
     this.card = new PanelCard(tabs);
     this.titledCharts = List.of(titled("trainLoss", loss), titled("validationAccuracy", accuracy));
+    drawing.setOnFinished(event -> drawCurves());
     arrange(false);
     tabs.add(texts.get("runs.curves"), () -> choose(both, true));
     tabs.add(texts.get("runs.scatter"), () -> choose(scatter, false));
@@ -119,9 +124,9 @@ final class ListedRunsCharts implements AutoCloseable {
    * @param inTable the runs of its rows, in their order
    * @param all all runs that match the filter, also those in groups
    */
-  void show(List<RunView> inTable, List<RunView> all) {
+  void show(Supplier<Stream<RunView>> inTable, List<RunView> all) {
     matching = all;
-    charted.update(inTable.stream().filter(run -> run.startedAt() != null).toList());
+    charted.update(() -> inTable.get().filter(run -> run.startedAt() != null));
     refresh();
   }
 
@@ -135,26 +140,26 @@ final class ListedRunsCharts implements AutoCloseable {
     }
   }
 
-  /** Draws once after several changes, such as those of one sorting. */
+  /** Draws once after several changes: after a sorting, ten curves arrive one after the other. */
   private void requestDrawing() {
-    if (!drawingRequested) {
-      drawingRequested = true;
-      UiThread.later(this::drawCurves);
+    if (active && curvesChosen) {
+      // Asking again puts them ahead of the curves of rows that scroll by.
+      charted.runs().forEach(curves::of);
+      drawing.play();
     }
   }
 
   private void drawCurves() {
-    drawingRequested = false;
     if (active && curvesChosen) {
-      loss.setSeries(series(RunTelemetry::trainingLoss, true));
-      accuracy.setSeries(series(RunTelemetry::validationAccuracy, false));
+      loss.setSeries(series(RunCurves.Loaded::trainingLoss, true));
+      accuracy.setSeries(series(RunCurves.Loaded::validationAccuracy, false));
     }
   }
 
-  private List<ChartSeries> series(Function<RunTelemetry, PointSeries> which, boolean smoothed) {
+  private List<ChartSeries> series(Function<RunCurves.Loaded, PointSeries> which, boolean smoothed) {
     List<ChartSeries> all = new ArrayList<>();
     for (RunView run : charted.runs()) {
-      RunTelemetry telemetry = curves.of(run).get();
+      RunCurves.Loaded telemetry = curves.of(run).get();
       Integer colour = charted.colours().get(run.runId());
       if (telemetry != null && colour != null) {
         long origin =
@@ -168,6 +173,7 @@ final class ListedRunsCharts implements AutoCloseable {
 
   @Override
   public void close() {
+    drawing.stop();
     loss.close();
     accuracy.close();
   }

@@ -1,8 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.control.Sparkline;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.page.runs.RunCurves.Loaded;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.TableCell;
@@ -14,13 +13,16 @@ final class LossCurveCell extends TableCell<RunRow, RunEntry> {
 
   private final RunCurves curves;
   private final Sparkline line = new Sparkline();
-  private final ChangeListener<@Nullable RunTelemetry> loaded = (o, before, now) -> show(now);
-  private @Nullable ObservableValue<@Nullable RunTelemetry> followed;
+  private final ChangeListener<@Nullable Loaded> loaded = (o, before, now) -> show(now);
+  private @Nullable ObservableValue<@Nullable Loaded> followed;
 
   LossCurveCell(RunCurves curves) {
     this.curves = curves;
     line.setPrefHeight(HEIGHT);
     line.setMaxHeight(HEIGHT);
+    // The line stays in the cell, because JavaFX matches all styles again for a node that is added.
+    setGraphic(line);
+    line.setVisible(false);
   }
 
   @Override
@@ -31,21 +33,18 @@ final class LossCurveCell extends TableCell<RunRow, RunEntry> {
       followed = null;
     }
     if (entry == null || empty) {
-      setGraphic(null);
+      show(null);
       return;
     }
-    ObservableValue<@Nullable RunTelemetry> curve = curves.of(entry.run());
+    ObservableValue<@Nullable Loaded> curve = curves.of(entry.run());
     curve.addListener(loaded);
     followed = curve;
     show(curve.getValue());
   }
 
-  private void show(@Nullable RunTelemetry curve) {
-    if (curve == null || curve.trainingLoss().size() < 2) {
-      setGraphic(null);
-      return;
-    }
-    line.show(curve.trainingLoss().points().stream().mapToDouble(Point::value).toArray());
-    setGraphic(line);
+  private void show(@Nullable Loaded curve) {
+    double[] values = curve == null ? new double[0] : curve.trainingLoss().values();
+    line.setVisible(values.length >= 2);
+    line.show(values);
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.page.run.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
@@ -59,9 +60,12 @@ final class RunCurves {
     this.clock = clock;
   }
 
+  /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
+  record Loaded(PointSeries trainingLoss, PointSeries validationAccuracy) {}
+
   /** One run and its metrics. */
   private static final class Curve {
-    private final ReadOnlyObjectWrapper<@Nullable RunTelemetry> telemetry =
+    private final ReadOnlyObjectWrapper<@Nullable Loaded> telemetry =
         new ReadOnlyObjectWrapper<>();
     private RunView run;
     private @Nullable RunView loadedFor;
@@ -83,7 +87,7 @@ final class RunCurves {
   }
 
   /** The metrics of a run; null until they are loaded. */
-  ReadOnlyObjectProperty<@Nullable RunTelemetry> of(RunView run) {
+  ReadOnlyObjectProperty<@Nullable Loaded> of(RunView run) {
     Curve curve = known.computeIfAbsent(run.runId(), id -> new Curve(run));
     curve.run = run;
     if (run.startedAt() != null && curve.isOutdated(clock.instant())) {
@@ -112,7 +116,7 @@ final class RunCurves {
     tasks.start(
         BackgroundTask.unlisted(run.runId(), progress -> load(run))
             .onSuccess(
-                (RunTelemetry loaded) -> {
+                (Loaded loaded) -> {
                   next.telemetry.set(loaded);
                   next.loadedFor = run;
                   loadEnded(next);
@@ -128,9 +132,9 @@ final class RunCurves {
     loadNext();
   }
 
-  private RunTelemetry load(RunView run) {
+  private Loaded load(RunView run) {
     RunTelemetry telemetry = new RunTelemetry();
     telemetry.metrics(source.apply(run.runId()).metrics());
-    return telemetry;
+    return new Loaded(telemetry.trainingLoss(), telemetry.validationAccuracy());
   }
 }

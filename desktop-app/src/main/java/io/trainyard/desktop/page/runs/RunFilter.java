@@ -5,6 +5,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +61,18 @@ record RunFilter(
   private static boolean containsText(RunView run, String part) {
     return containsIgnoreCase(RunTexts.name(run), part)
         || run.runId().contains(part)
-        || run.tags().stream().anyMatch(tag -> containsIgnoreCase(tag, part))
+        || anyContains(run.tags(), part)
         || containsIgnoreCase(Objects.requireNonNullElse(run.notes(), ""), part);
+  }
+
+  /** A loop, because each key that the user types filters thousands of runs. */
+  private static boolean anyContains(List<String> texts, String part) {
+    for (String text : texts) {
+      if (containsIgnoreCase(text, part)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean containsIgnoreCase(String text, String part) {

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
 import java.time.Instant;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -15,10 +16,20 @@ import org.jspecify.annotations.Nullable;
 final class RunRow {
   private final ReadOnlyObjectWrapper<RunEntry> entry;
   private final BooleanProperty checked = new SimpleBooleanProperty();
+  private final String id;
   private @Nullable RunRow groupRow;
+  private Instant submittedAt;
+  private @Nullable SortValue sortValue;
+  private @Nullable Function<RunEntry, SortValue> sortedBy;
 
   RunRow(RunEntry first) {
     this.entry = new ReadOnlyObjectWrapper<>(first);
+    this.id = first.id();
+    this.submittedAt = first.runs().get(0).submittedAt();
+  }
+
+  String id() {
+    return id;
   }
 
   /** The run, or the best run of a group. */
@@ -33,12 +44,21 @@ final class RunRow {
    * @return whether anything changed
    */
   boolean update(RunEntry newer, @Nullable RunRow group) {
-    boolean changed = groupRow != group || !newer.equals(entry.get());
+    boolean changed = groupRow != group || !shows(newer);
     groupRow = group;
     if (changed) {
+      submittedAt = newer.runs().get(0).submittedAt();
+      sortValue = null;
       entry.set(newer);
     }
     return changed;
+  }
+
+  /** Most runs are the same object as before, which is much quicker to find out. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean shows(RunEntry other) {
+    RunEntry shown = entry.get();
+    return (shown.run() == other.run() && shown.group() == other.group()) || shown.equals(other);
   }
 
   ReadOnlyObjectProperty<RunEntry> entry() {
@@ -56,7 +76,16 @@ final class RunRow {
 
   /** When the newest run of the row was submitted. */
   Instant submittedAt() {
-    return entry.get().runs().get(0).submittedAt();
+    return submittedAt;
+  }
+
+  /** The result of the function, which is remembered until the function or the entry changes. */
+  SortValue sortValue(Function<RunEntry, SortValue> by) {
+    if (sortValue == null || sortedBy != by) {
+      sortedBy = by;
+      sortValue = by.apply(entry.get());
+    }
+    return sortValue;
   }
 
   BooleanProperty checked() {

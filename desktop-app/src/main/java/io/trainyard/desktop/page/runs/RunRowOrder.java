@@ -5,12 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sorts rows as the user chose, and keeps the runs of an unfolded group below its row. */
 final class RunRowOrder implements Comparator<RunRow> {
-  private static final Comparator<RunRow> NEWEST =
-      Comparator.comparing(RunRow::submittedAt)
-          .thenComparing(row -> row.entry().get().id())
-          .reversed();
-
-  private final Comparator<RunRow> chosen;
+  private final @Nullable Comparator<RunRow> chosen;
 
   /**
    * Creates the order.
@@ -18,7 +13,7 @@ final class RunRowOrder implements Comparator<RunRow> {
    * @param chosen the order of the sorted columns; null shows the newest first
    */
   RunRowOrder(@Nullable Comparator<RunRow> chosen) {
-    this.chosen = chosen == null ? NEWEST : chosen.thenComparing(NEWEST);
+    this.chosen = chosen;
   }
 
   @Override
@@ -26,10 +21,19 @@ final class RunRowOrder implements Comparator<RunRow> {
     RunRow groupOfA = a.groupRow();
     RunRow groupOfB = b.groupRow();
     if (groupOfA != groupOfB) {
-      return chosen.compare(groupOfA, groupOfB);
+      return compareAsChosen(groupOfA, groupOfB);
     } else if (a == groupOfA || b == groupOfB) {
       return Boolean.compare(a != groupOfA, b != groupOfB);
     }
-    return chosen.compare(a, b);
+    return compareAsChosen(a, b);
+  }
+
+  /** Of equal rows, the newest is first. */
+  private int compareAsChosen(RunRow a, RunRow b) {
+    int result = chosen == null ? 0 : chosen.compare(a, b);
+    if (result == 0) {
+      result = b.submittedAt().compareTo(a.submittedAt());
+    }
+    return result == 0 ? b.id().compareTo(a.id()) : result;
   }
 }

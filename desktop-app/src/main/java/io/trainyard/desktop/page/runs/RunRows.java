@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import javafx.beans.Observable;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
-import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
@@ -24,15 +22,16 @@ import javafx.collections.ObservableList;
  * JavaFX thread.
  */
 final class RunRows {
-  private final ObservableList<RunRow> shown =
-      FXCollections.observableArrayList(row -> new Observable[] {row.entry()});
-  private final Set<RunRow> present = new HashSet<>();
+  private final SortedRows<RunRow> shown = new SortedRows<>();
   private final Map<String, RunRow> byId = new HashMap<>();
   private final Set<String> openGroups = new HashSet<>();
-  private final ReadOnlyIntegerWrapper groupChanges = new ReadOnlyIntegerWrapper();
   private final ReadOnlyIntegerWrapper checkChanges = new ReadOnlyIntegerWrapper();
   private final Supplier<DatasetNames> datasets;
   private boolean checkingAll;
+
+  /** Also counts hidden and deleted rows; 0 saves a pass over all rows at each update. */
+  private int checkedRows;
+
   private List<RunView> runs = List.of();
   private List<RunView> matching = List.of();
   private Map<String, SearchView> searches = Map.of();
@@ -48,14 +47,13 @@ final class RunRows {
     this.datasets = datasets;
   }
 
-  /** The rows in any order; {@link RunRowOrder} sorts them. */
+  /** The rows in the order of {@link #sortBy}. */
   ObservableList<RunRow> shown() {
     return shown;
   }
 
-  /** Changes when the rows of an unfolded group may have to move with it. */
-  ReadOnlyIntegerProperty groupChanges() {
-    return groupChanges.getReadOnlyProperty();
+  void sortBy(RunRowOrder order) {
+    shown.sortBy(order);
   }
 
   /** Changes when rows are checked or unchecked. */
@@ -85,12 +83,19 @@ final class RunRows {
 
   /** Updates only changed rows, which preserves selection and scroll position. */
   void show(List<RunView> newest, List<SearchView> knownSearches) {
+    boolean sameNumber = runs.size() == newest.size();
     runs = newest;
     searches = RunEntry.byId(knownSearches);
     update();
+    if (!sameNumber) {
+      forgetDeleted();
+    }
+  }
+
+  private void forgetDeleted() {
     Set<String> known = runs.stream().map(RunView::runId).collect(Collectors.toSet());
     byId.entrySet()
-        .removeIf(row -> !known.contains(row.getKey()) && !present.contains(row.getValue()));
+        .removeIf(row -> !known.contains(row.getKey()) && !shown.contains(row.getValue()));
   }
 
   /** Shows or hides the single runs of a group. */
@@ -105,35 +110,35 @@ final class RunRows {
   private void update() {
     DatasetNames names = datasets.get();
     matching = runs.stream().filter(run -> filter.matches(run, names)).toList();
-    Set<RunRow> wanted = new LinkedHashSet<>();
-    boolean groupChanged = false;
+    Set<RunRow> wanted = new LinkedHashSet<>(2 * matching.size());
+    boolean changed = false;
     for (RunEntry entry : grouping.entries(matching, searches, openGroups)) {
       RunRow row = row(entry);
       wanted.add(row);
-      groupChanged |= row.update(entry, null) && entry.group() != null;
+      changed |= row.update(entry, null);
       if (entry.group() != null && entry.group().open()) {
         for (RunView run : entry.runs()) {
           RunRow below = row(RunEntry.of(run));
           wanted.add(below);
-          groupChanged |= below.update(RunEntry.of(run), row);
+          changed |= below.update(RunEntry.of(run), row);
         }
       }
     }
-    replaceShown(wanted);
-    if (groupChanged) {
-      groupChanges.set(groupChanges.get() + 1);
-    }
+    shown.update(wanted, changed);
   }
 
   private RunRow row(RunEntry entry) {
-    return byId.computeIfAbsent(entry.id(), id -> newRow(entry));
+    RunRow known = byId.get(entry.id());
+    return known == null ? newRow(entry) : known;
   }
 
   private RunRow newRow(RunEntry entry) {
     RunRow row = new RunRow(entry);
+    byId.put(entry.id(), row);
     row.checked()
         .addListener(
             (o, before, now) -> {
+              checkedRows += now ? 1 : -1;
               if (!checkingAll) {
                 checkChanges.set(checkChanges.get() + 1);
               }
@@ -141,21 +146,9 @@ final class RunRows {
     return row;
   }
 
-  private void replaceShown(Set<RunRow> wanted) {
-    if (!wanted.containsAll(present)) {
-      // Unlike removeIf, this is one change for listeners.
-      shown.retainAll(wanted);
-      present.retainAll(wanted);
-    }
-    List<RunRow> fresh = wanted.stream().filter(present::add).toList();
-    if (!fresh.isEmpty()) {
-      shown.addAll(0, fresh);
-    }
-  }
-
   /** The checked rows, without those hidden by the filter. */
   List<RunRow> checked() {
-    return shown.stream().filter(row -> row.checked().get()).toList();
+    return checkedRows == 0 ? List.of() : shown.stream().filter(row -> row.checked().get()).toList();
   }
 
   /** The rows for a command from a menu or button: the checked ones, else the selected ones. */

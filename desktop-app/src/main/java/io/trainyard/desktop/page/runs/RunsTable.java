@@ -2,12 +2,11 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.desktop.control.BestFirstColumn;
 import io.trainyard.desktop.control.FillingColumn;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.beans.binding.Bindings;
 import javafx.collections.ListChangeListener;
-import javafx.collections.transformation.SortedList;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
@@ -28,23 +27,30 @@ final class RunsTable {
     node.setFixedCellSize(ROW_HEIGHT);
     node.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
     node.setAccessibleText(title);
-    // The table would refuse to sort, because the order is not exactly its own.
+    node.setItems(rows.shown());
+    // The rows sort themselves. Not a change listener: both directions have equal comparators.
     node.setSortPolicy(view -> true);
-    SortedList<RunRow> sorted = new SortedList<>(rows.shown());
-    sorted
-        .comparatorProperty()
-        .bind(
-            Bindings.createObjectBinding(
-                () -> new RunRowOrder(node.getComparator()),
-                node.comparatorProperty(),
-                rows.groupChanges()));
-    node.setItems(sorted);
+    node.comparatorProperty().addListener(changed -> rows.sortBy(order()));
+    rows.sortBy(order());
     columns.stream()
         .filter(column -> column.getId().equals(RunsTableColumns.NAME))
         .forEach(name -> FillingColumn.enable(node, name, RunsTableColumns.NAME_WIDTH));
     columns.stream()
         .filter(column -> column.getId().equals(RunsTableColumns.ACCURACY))
         .forEach(accuracy -> BestFirstColumn.enable(node, accuracy));
+  }
+
+  private RunRowOrder order() {
+    // Reading the property also makes it report its next change.
+    if (node.getComparator() == null) {
+      return new RunRowOrder(null);
+    }
+    return new RunRowOrder(
+        node.getSortOrder().stream()
+            .filter(RunColumn.class::isInstance)
+            .map(column -> ((RunColumn) column).order())
+            .reduce(Comparator::thenComparing)
+            .orElse(null));
   }
 
   TableView<RunRow> node() {

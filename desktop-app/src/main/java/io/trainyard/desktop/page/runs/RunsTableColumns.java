@@ -12,7 +12,6 @@ import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -141,16 +140,17 @@ final class RunsTableColumns {
   }
 
   private TableColumn<RunRow, RunEntry> state() {
-    TableColumn<RunRow, RunEntry> column = text("state", STATE_WIDTH, entryTexts::state, "");
+    TableColumn<RunRow, RunEntry> column =
+        sortable(
+            "state",
+            STATE_WIDTH,
+            entry -> new SortValue(entry.run().state().ordinal(), displayedState(entry)));
     column.setMinWidth(STATE_WIDTH);
-    column.setComparator(
-        Comparator.comparing((RunEntry entry) -> entry.run().state())
-            .thenComparing(RunsTableColumns::displayedState));
     column.setCellFactory(ignored -> new StateCell());
     return column;
   }
 
-  /** Keeps equal states together. Comparing the translated texts would take most of the time. */
+  /** Keeps equal states together. */
   private static String displayedState(RunEntry entry) {
     RunGroup group = entry.group();
     if (group == null) {
@@ -161,7 +161,7 @@ final class RunsTableColumns {
   }
 
   private TableColumn<RunRow, RunEntry> lossCurve() {
-    TableColumn<RunRow, RunEntry> column = column("lossCurve", 84);
+    TableColumn<RunRow, RunEntry> column = titled(new TableColumn<>(), "lossCurve", 84);
     column.setSortable(false);
     column.setCellValueFactory(cell -> cell.getValue().entry());
     column.setCellFactory(ignored -> new LossCurveCell(curves));
@@ -176,9 +176,8 @@ final class RunsTableColumns {
 
   private TableColumn<RunRow, RunEntry> text(
       String id, double width, Function<RunEntry, String> text, String style) {
-    TableColumn<RunRow, RunEntry> column = column(id, width);
-    column.setCellValueFactory(cell -> cell.getValue().entry());
-    column.setComparator(Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER));
+    TableColumn<RunRow, RunEntry> column =
+        sortable(id, width, entry -> SortValue.ofText(text.apply(entry)));
     column.setCellFactory(ignored -> new TextCell(text, style));
     return column;
   }
@@ -212,14 +211,21 @@ final class RunsTableColumns {
       double width,
       Function<RunEntry, ? extends Number> value,
       Function<RunEntry, String> text) {
-    TableColumn<RunRow, RunEntry> column = text(id, width, text, "number");
+    TableColumn<RunRow, RunEntry> column =
+        sortable(id, width, entry -> SortValue.ofNumber(value.apply(entry).doubleValue()));
     column.getStyleClass().add("right");
-    column.setComparator(Comparator.comparingDouble(entry -> value.apply(entry).doubleValue()));
+    column.setCellFactory(ignored -> new TextCell(text, "number"));
     return column;
   }
 
-  private <T> TableColumn<RunRow, T> column(String id, double width) {
-    TableColumn<RunRow, T> column = new TableColumn<>(texts.get("runs.column." + id));
+  private TableColumn<RunRow, RunEntry> sortable(
+      String id, double width, Function<RunEntry, SortValue> value) {
+    return titled(new RunColumn(value), id, width);
+  }
+
+  private TableColumn<RunRow, RunEntry> titled(
+      TableColumn<RunRow, RunEntry> column, String id, double width) {
+    column.setText(texts.get("runs.column." + id));
     column.setId(id);
     column.setPrefWidth(width);
     ColumnHeadings.showInFull(column);
@@ -239,9 +245,10 @@ final class RunsTableColumns {
     return search == null ? LocalFormats.NONE : ReasonTexts.of(texts, search);
   }
 
+  /** Until the last poll, because the values must not change while they are sorted. */
   private double millis(RunEntry entry) {
     return entryTexts
-        .duration(entry, context.clock().instant())
+        .duration(entry, context.connection().snapshot().get().at())
         .map(Duration::toMillis)
         .orElse(-1L);
   }

@@ -98,7 +98,7 @@ final class TableWithCharts implements AutoCloseable {
   /** Updates the charts after a change of the table. */
   void update() {
     if (button.isSelected()) {
-      charts.show(table.getItems().stream().map(RunRow::run).toList(), matching.get());
+      charts.show(() -> table.getItems().stream().map(RunRow::run), matching.get());
     }
   }
 

@@ -16,7 +16,7 @@ class ChartedRunsTest {
 
   @Test
   void chartsTheFirstRunsOfTheTableInDifferentColours() {
-    charted.update(listed);
+    charted.update(listed::stream);
 
     assertThat(charted.runs()).hasSize(10).first().isEqualTo(listed.get(0));
     assertThat(charted.colours().values()).doesNotHaveDuplicates();
@@ -24,7 +24,7 @@ class ChartedRunsTest {
 
   @Test
   void keepsTheColourOfARunWhenAnotherIsHidden() {
-    charted.update(listed);
+    charted.update(listed::stream);
     Integer before = charted.colours().get("r5");
 
     charted.toggle("r2");
@@ -34,7 +34,7 @@ class ChartedRunsTest {
 
   @Test
   void addsARunFurtherDown() {
-    charted.update(listed);
+    charted.update(listed::stream);
 
     charted.toggle("r14");
     assertThat(charted.colours()).containsKey("r14").hasSize(10);

@@ -7,7 +7,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.page.SampleRuns;
-import io.trainyard.desktop.page.run.RunTelemetry;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import java.time.Clock;
 import java.time.Duration;
@@ -62,7 +61,7 @@ class RunCurvesTest {
     load(ended);
 
     assertThat(requests).hasSize(2);
-    RunTelemetry curve = Objects.requireNonNull(curves.of(ended).get());
+    RunCurves.Loaded curve = Objects.requireNonNull(curves.of(ended).get());
     assertThat(curve.trainingLoss().size()).isEqualTo(1);
   }
 

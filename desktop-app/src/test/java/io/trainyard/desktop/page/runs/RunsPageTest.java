@@ -7,6 +7,8 @@ import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.desktop.theme.StyleSheets;
+import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +25,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Region;
+import javafx.scene.paint.Color;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
@@ -175,6 +179,47 @@ class RunsPageTest {
 
           assertThat(accuracy.getSortType()).isEqualTo(TableColumn.SortType.DESCENDING);
         });
+  }
+
+  @Test
+  void keepsTheSelectedRunWhenTheOrderIsReversed() throws Exception {
+    onWindow(
+        () -> {
+          TableColumn<RunRow, ?> name = table().getVisibleLeafColumn(1);
+          table().getSortOrder().setAll(List.of(name));
+          table().getSelectionModel().select(row("a"));
+
+          name.setSortType(TableColumn.SortType.DESCENDING);
+
+          assertThat(table().getItems())
+              .extracting(row -> row.run().runId())
+              .containsExactly("c", "b", "a");
+          assertThat(table().getSelectionModel().getSelectedItems()).containsExactly(row("a"));
+        });
+  }
+
+  /** Without a graphics card, such areas take most of the time of a frame. */
+  @Test
+  void paintsNoLargeAreaInATransparentColour() throws Exception {
+    onWindow(
+        () -> {
+          StyleSheets.apply(stage.getScene(), Theme.DARK);
+          stage.getScene().getRoot().applyCss();
+          stage.getScene().getRoot().layout();
+
+          assertThat(page.node().lookupAll("*"))
+              .filteredOn(node -> node.getLayoutBounds().getWidth() > 500)
+              .filteredOn(node -> node.getLayoutBounds().getHeight() > 30)
+              .isNotEmpty()
+              .noneMatch(RunsPageTest::hasTransparentFill);
+        });
+  }
+
+  private static boolean hasTransparentFill(Node node) {
+    return node instanceof Region region
+        && region.getBackground() != null
+        && region.getBackground().getFills().stream()
+            .anyMatch(fill -> fill.getFill().equals(Color.TRANSPARENT));
   }
 
   private RunRow row(String id) {

@@ -32,10 +32,14 @@ public final class CommandFailureHandler
 
   @Override
   public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+    return failure instanceof UsageException
+        ? usage(String.valueOf(failure.getMessage()), command)
+        : report(failure);
+  }
+
+  /** Prints a failure of a command that was used correctly, and returns the exit code. */
+  public int report(Exception failure) {
     PrintWriter err = console.errorWriter();
-    if (failure instanceof UsageException) {
-      return usage(String.valueOf(failure.getMessage()), command);
-    }
     boolean worded = failure instanceof LauncherException || failure instanceof TrainyardException;
     err.println(worded ? sentence(failure) : "Unexpected error: " + Words.safe(failure.toString()));
     if (!worded && "1".equals(console.environment().get("TRAINYARD_TRACE"))) {

@@ -30,6 +30,12 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 public final class DesktopCommand implements Callable<Integer> {
+  /**
+   * Only the quick compiler. The optimizing one delays the first frame and then keeps a core busy
+   * for a long time, which costs more frames than its faster code gains.
+   */
+  public static final String COMPILER = "-XX:TieredStopAtLevel=1";
+
   private static final String MAIN = "io.trainyard.desktop.DesktopMain";
   private static final List<String> HEADLESS_DISPLAY =
       List.of(
@@ -39,7 +45,7 @@ public final class DesktopCommand implements Callable<Integer> {
           "-Djava.awt.headless=true");
 
   private static final Duration ARCHIVE_LIMIT = Duration.ofSeconds(5);
-  private static final Duration REHEARSAL_LIMIT = Duration.ofMinutes(10);
+  private static final Duration REHEARSAL_LIMIT = Duration.ofMinutes(3);
 
   private final Console console;
   private final ChosenCluster cluster;
@@ -60,18 +66,19 @@ public final class DesktopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     requireDisplay();
-    return screenshots == null
-        ? open(List.of(), ARCHIVE_LIMIT)
-        : open(List.of(), ARCHIVE_LIMIT, "--screenshots", screenshots.toAbsolutePath().toString());
+    WindowProcess window =
+        screenshots == null
+            ? open(List.of())
+            : open(List.of(), "--screenshots", screenshots.toAbsolutePath().toString());
+    return window.await(System.out, ARCHIVE_LIMIT);
   }
 
   /** Opens each page once without a display, so that the JVM writes its class archive. */
   int createClassArchive() throws IOException, InterruptedException {
-    return open(HEADLESS_DISPLAY, REHEARSAL_LIMIT, "--rehearse");
+    return open(HEADLESS_DISPLAY, "--rehearse").awaitEnd(System.out, REHEARSAL_LIMIT);
   }
 
-  private int open(List<String> screen, Duration archiveLimit, String... arguments)
-      throws IOException, InterruptedException {
+  private WindowProcess open(List<String> screen, String... arguments) throws IOException {
     Installation installation = Installation.find();
     ClassPath classPath = installation.classPath(Program.DESKTOP);
     List<String> flags = new ArrayList<>(screen);
@@ -87,14 +94,15 @@ public final class DesktopCommand implements Callable<Integer> {
             .redirectOutput(ProcessBuilder.Redirect.PIPE);
     window.environment().putAll(console.environment());
     cluster.exportTo(window.environment());
-    return new WindowProcess(window.start()).await(System.out, archiveLimit);
+    return new WindowProcess(window.start());
   }
 
   private List<String> command(ClassPath classPath, List<String> flags) {
     List<String> command = new ArrayList<>();
     command.add(CurrentJava.path().toString());
-    command.addAll(List.of("-Xms64m", "-Xmx768m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
-    command.addAll(List.of("-XX:TieredStopAtLevel=4", "-Xshare:auto"));
+    // With this initial heap, the window opens before the first garbage collection.
+    command.addAll(List.of("-Xms192m", "-Xmx768m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
+    command.addAll(List.of(COMPILER, "-Xshare:auto"));
     command.addAll(flags);
     if (Installation.find() instanceof Distribution distribution) {
       command.add("-Dtrainyard.lib=" + distribution.lib());
@@ -110,12 +118,12 @@ public final class DesktopCommand implements Callable<Integer> {
     return !system.toLowerCase(Locale.ROOT).startsWith("linux") || x11;
   }
 
-  public boolean canOpen() {
+  public static boolean canOpen(Console console) {
     return hasDisplay(System.getProperty("os.name", ""), console.environment());
   }
 
   private void requireDisplay() {
-    if (!canOpen()) {
+    if (!canOpen(console)) {
       throw new LauncherException(
           "The control center needs a display, and DISPLAY is not set. The command line offers the"
               + " same functions; see `trainyard --help`.");

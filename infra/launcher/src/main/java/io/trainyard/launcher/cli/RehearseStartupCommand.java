@@ -49,13 +49,18 @@ public final class RehearseStartupCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Path stage = prepareHome(installation);
+    boolean windowFailed;
     try {
-      startAndStop(stage);
+      windowFailed = startAndStop(stage) != ExitCode.OK;
       TrainyardHome home = TrainyardHome.open(stage);
       ClassDataSharing.moveIntoInstallation(installation, home.classArchives());
       MathsLibraryFolder.moveIntoInstallation(installation, home.mathsLibrary());
     } finally {
       FileTree.delete(stage);
+    }
+    if (windowFailed) {
+      throw new LauncherException(
+          "The control center did not open in the rehearsal, so it has no class archive.");
     }
     if (!ClassDataSharing.isPackagedIn(installation, jvmKinds)) {
       throw new LauncherException(
@@ -81,7 +86,11 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     return stage;
   }
 
-  private void startAndStop(Path stage) throws IOException, InterruptedException {
+  /**
+   * Returns the exit code of the window. A server may lack its libraries, and must still get the
+   * archives of the cluster.
+   */
+  private int startAndStop(Path stage) throws IOException, InterruptedException {
     CommandLine up = new CommandLine(UpCommand.forLocalCluster(consoleFor(stage)));
     CommandLine down = new CommandLine(DownCommand.forLocalCluster(consoleFor(stage)));
     int started = up.execute("--detach", "--workers", "1");
@@ -92,10 +101,11 @@ public final class RehearseStartupCommand implements Callable<Integer> {
                 .createClassArchive()
             : ExitCode.OK;
     int ended = down.execute();
-    if (started != ExitCode.OK || shown != ExitCode.OK || ended != ExitCode.OK) {
+    if (started != ExitCode.OK || ended != ExitCode.OK) {
       throw new LauncherException(
           "The rehearsal failed; Trainyard works without it, but starts more slowly.");
     }
+    return shown;
   }
 
   /** A console with its own Trainyard folder and free ports. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ExitCode;
 
@@ -29,5 +30,17 @@ record WindowProcess(Process process) {
     }
     process.destroyForcibly().waitFor();
     return ExitCode.OK;
+  }
+
+  /**
+   * Like {@link #await}, for a window that nobody sees and can close.
+   *
+   * @param limit how long the whole process may run; after that it is ended, and has failed
+   */
+  int awaitEnd(OutputStream output, Duration limit) throws IOException, InterruptedException {
+    // Process.destroyForcibly would close the output while it is read.
+    CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(process.toHandle()::destroyForcibly);
+    return await(output, limit);
   }
 }

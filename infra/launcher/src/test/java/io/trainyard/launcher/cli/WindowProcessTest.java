@@ -30,6 +30,16 @@ class WindowProcessTest {
     assertThat(window.process().isAlive()).isFalse();
   }
 
+  @Test
+  @Timeout(60)
+  void endsAnUnattendedWindowThatStaysOpenAsFailed() throws Exception {
+    WindowProcess window = shell("exec sleep 600");
+
+    assertThat(window.awaitEnd(output, Duration.ofSeconds(1))).isNotZero();
+
+    assertThat(window.process().isAlive()).isFalse();
+  }
+
   private static WindowProcess shell(String script) throws IOException {
     return new WindowProcess(new ProcessBuilder("sh", "-c", script).start());
   }

@@ -3,6 +3,7 @@ package io.trainyard.launcher.cli.bench;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.launcher.cli.DesktopCommand;
 import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.Style;
 import io.trainyard.launcher.cli.text.Table;
@@ -36,6 +37,7 @@ record ChartBenchReport(
       List.of(
           "-Xmx2g",
           "-XX:+UseSerialGC",
+          DesktopCommand.COMPILER,
           "-Dglass.platform=Monocle",
           "-Dmonocle.platform=Headless",
           "-Dprism.order=sw",

@@ -73,7 +73,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private DoctorChecks doctor(java.util.function.Consumer<DoctorFinding> listener) {
-    boolean hasScreen = new DesktopCommand(console, cluster).canOpen();
+    boolean hasScreen = DesktopCommand.canOpen(console);
     return new DoctorChecks(console.environment(), cluster.isCompose(), hasScreen, listener);
   }
 }

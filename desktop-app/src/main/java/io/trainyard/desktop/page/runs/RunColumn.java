@@ -1,0 +1,26 @@
+package io.trainyard.desktop.page.runs;
+
+import java.util.Comparator;
+import java.util.function.Function;
+import javafx.scene.control.TableColumn;
+
+/** A column of the runs table that can be sorted. Use it on the JavaFX thread. */
+final class RunColumn extends TableColumn<RunRow, RunEntry> {
+  private final Function<RunEntry, SortValue> sortValue;
+
+  RunColumn(Function<RunEntry, SortValue> sortValue) {
+    this.sortValue = sortValue;
+    setCellValueFactory(cell -> cell.getValue().entry());
+  }
+
+  /**
+   * The order in the chosen direction. It computes the value of a row once; the comparator of a
+   * table would compute it at each of some 50,000 comparisons.
+   */
+  Comparator<RunRow> order() {
+    // A new function, so that rows compute their values again: datasets may have new names.
+    Function<RunEntry, SortValue> value = sortValue::apply;
+    int sign = getSortType() == SortType.DESCENDING ? -1 : 1;
+    return (a, b) -> sign * a.sortValue(value).compareTo(b.sortValue(value));
+  }
+}
