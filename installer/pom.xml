@@ -178,8 +178,10 @@
               <mainJar>lib/desktop/desktop-${project.version}.jar</mainJar>
               <mainClass>io.trainyard.desktop.DesktopMain</mainClass>
               <javaOptions>
-                <option>-Xms64m</option>
+                <!-- As in DesktopCommand. -->
+                <option>-Xms192m</option>
                 <option>-Xmx768m</option>
+                <option>-XX:TieredStopAtLevel=1</option>
                 <option>-XX:+UseSerialGC</option>
                 <option>-XX:-UsePerfData</option>
                 <option>-Dlogback.configurationFile=desktop-logback.xml</option>

@@ -310,7 +310,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Starts and stops a local cluster once, to create the class archives that make later starts faster. -->
+        <!-- Starts and stops a local cluster and the control center once, to create the class archives that make later starts faster. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -336,6 +336,7 @@
                 <argument>io.trainyard.launcher.Main</argument>
                 <argument>rehearse</argument>
                 <argument>--command-archive=${trainyard.home}/lib/archive/command.jsa</argument>
+                <argument>--window</argument>
               </arguments>
             </configuration>
           </execution>
