@@ -43,7 +43,9 @@ record ApplicationSession(
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationSession.class);
   private static final String FILE = "desktop.json";
 
-  /** Does the slow part of {@link #open} ahead, from any thread; loading this class starts logging. */
+  /**
+   * Does the slow part of {@link #open} ahead, from any thread; loading this class starts logging.
+   */
   static void prepare() {
     DesktopSettingsStore.prepare();
   }

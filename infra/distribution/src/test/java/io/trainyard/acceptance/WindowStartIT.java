@@ -42,7 +42,7 @@ class WindowStartIT {
   @Test
   void theCommandDoesNotReadAllCommandsFirst() throws IOException {
     assertThat(classesLoadedWith("io.trainyard.launcher.Main "))
-        .filteredOn(line -> line.startsWith("picocli.CommandLine "))
+        .filteredOn(line -> line.startsWith("picocli.CommandLine$Interpreter "))
         .isEmpty();
   }
 

@@ -56,10 +56,18 @@ final class ChartedRuns {
     listed = inTable;
     List<String> wanted = new ArrayList<>();
     ids().filter(added::contains).limit(added.size()).forEach(wanted::add);
-    ids().limit(MOST).filter(id -> !hidden.contains(id) && !added.contains(id)).forEach(wanted::add);
+    ids()
+        .limit(MOST)
+        .filter(id -> !hidden.contains(id) && !added.contains(id))
+        .forEach(wanted::add);
     Set<String> charted = wanted.stream().limit(MOST).collect(Collectors.toSet());
     runs =
-        listed.get().filter(run -> charted.contains(run.runId())).distinct().limit(charted.size()).toList();
+        listed
+            .get()
+            .filter(run -> charted.contains(run.runId()))
+            .distinct()
+            .limit(charted.size())
+            .toList();
     Map<String, Integer> next = new HashMap<>(colours());
     next.keySet().retainAll(charted);
     wanted.stream()

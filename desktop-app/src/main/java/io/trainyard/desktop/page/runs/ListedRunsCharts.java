@@ -156,7 +156,8 @@ final class ListedRunsCharts implements AutoCloseable {
     }
   }
 
-  private List<ChartSeries> series(Function<RunCurves.Loaded, PointSeries> which, boolean smoothed) {
+  private List<ChartSeries> series(
+      Function<RunCurves.Loaded, PointSeries> which, boolean smoothed) {
     List<ChartSeries> all = new ArrayList<>();
     for (RunView run : charted.runs()) {
       RunCurves.Loaded telemetry = curves.of(run).get();

@@ -65,8 +65,7 @@ final class RunCurves {
 
   /** One run and its metrics. */
   private static final class Curve {
-    private final ReadOnlyObjectWrapper<@Nullable Loaded> telemetry =
-        new ReadOnlyObjectWrapper<>();
+    private final ReadOnlyObjectWrapper<@Nullable Loaded> telemetry = new ReadOnlyObjectWrapper<>();
     private RunView run;
     private @Nullable RunView loadedFor;
     private Instant loadedAt = Instant.MIN;

@@ -81,7 +81,7 @@ final class RunRow {
 
   /** The result of the function, which is remembered until the function or the entry changes. */
   SortValue sortValue(Function<RunEntry, SortValue> by) {
-    if (sortValue == null || sortedBy != by) {
+    if (sortValue == null || !by.equals(sortedBy)) {
       sortedBy = by;
       sortValue = by.apply(entry.get());
     }

@@ -148,7 +148,9 @@ final class RunRows {
 
   /** The checked rows, without those hidden by the filter. */
   List<RunRow> checked() {
-    return checkedRows == 0 ? List.of() : shown.stream().filter(row -> row.checked().get()).toList();
+    return checkedRows == 0
+        ? List.of()
+        : shown.stream().filter(row -> row.checked().get()).toList();
   }
 
   /** The rows for a command from a menu or button: the checked ones, else the selected ones. */

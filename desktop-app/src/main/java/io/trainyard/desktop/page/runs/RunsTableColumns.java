@@ -139,6 +139,7 @@ final class RunsTableColumns {
     return column;
   }
 
+  @SuppressWarnings("EnumOrdinal") // The states are declared in the order of a run's life.
   private TableColumn<RunRow, RunEntry> state() {
     TableColumn<RunRow, RunEntry> column =
         sortable(

@@ -16,7 +16,7 @@ import javafx.collections.ObservableListBase;
 final class SortedRows<T> extends ObservableListBase<T> {
   private List<T> rows = new ArrayList<>();
   private Set<T> present = Set.of();
-  private Comparator<T> order = (a, b) -> 0;
+  private Comparator<T> order = (unusedA, unusedB) -> 0;
 
   @Override
   public T get(int index) {

@@ -87,7 +87,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     }
     if (windowFailed) {
       throw new LauncherException(
-          "The control center did not open in the rehearsal, so it has no class archive.");
+          "The control center did not open in the rehearsal, so it may start more slowly.");
     }
     if (!ClassDataSharing.isPackagedIn(installation, jvmKinds)) {
       throw new LauncherException(
