@@ -53,7 +53,9 @@ public final class ConvolutionStack {
    */
   public ConvolutionStack(int channels, int height, int width, List<Integer> filters) {
     shapes.add(new ConvolutionShape(height, width, channels, filters.get(0)));
-    filters.stream().skip(1).forEach(count -> shapes.add(shapes.get(shapes.size() - 1).next(count)));
+    filters.stream()
+        .skip(1)
+        .forEach(count -> shapes.add(shapes.get(shapes.size() - 1).next(count)));
   }
 
   public int parameters() {
@@ -130,7 +132,8 @@ public final class ConvolutionStack {
       layers.add(
           layers.isEmpty()
               ? new Layer(shape, 0, inputs)
-              : new Layer(shape, last().firstParameter + last().shape.parameters(), last().outputs));
+              : new Layer(
+                  shape, last().firstParameter + last().shape.parameters(), last().outputs));
     }
     while (inputs.size() < items) {
       inputs.add(new float[inputs() + SLACK]);

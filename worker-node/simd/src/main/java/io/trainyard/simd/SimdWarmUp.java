@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Makes the JVM compile the layers before the first batch; until then, they are fifty times slower. Thread-safe. */
+/**
+ * Makes the JVM compile the layers before the first batch; until then, they are fifty times slower.
+ * Thread-safe.
+ */
 public final class SimdWarmUp {
   private static final int PASSES = 1_000;
   private static final AtomicBoolean STARTED = new AtomicBoolean();

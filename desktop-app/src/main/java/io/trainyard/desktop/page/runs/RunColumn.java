@@ -17,11 +17,8 @@ final class RunColumn extends TableColumn<RunRow, RunEntry> {
    * The order in the chosen direction. It computes the value of a row once; the comparator of a
    * table would compute it at each of some 50,000 comparisons.
    */
-  @SuppressWarnings("UnnecessaryMethodReference")
   Comparator<RunRow> order() {
-    // A new function, so that rows compute their values again: datasets may have new names.
-    Function<RunEntry, SortValue> value = sortValue::apply;
     int sign = getSortType() == SortType.DESCENDING ? -1 : 1;
-    return (a, b) -> sign * a.sortValue(value).compareTo(b.sortValue(value));
+    return (a, b) -> sign * a.sortValue(sortValue).compareTo(b.sortValue(sortValue));
   }
 }

@@ -88,6 +88,11 @@ final class RunRow {
     return sortValue;
   }
 
+  /** Call when something else that the value depends on has changed. */
+  void forgetSortValue() {
+    sortValue = null;
+  }
+
   BooleanProperty checked() {
     return checked;
   }

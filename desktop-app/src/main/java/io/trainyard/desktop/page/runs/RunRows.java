@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.collections.ObservableList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of the runs table: the runs that match the filter, some of them in groups. Use it on the
@@ -27,9 +28,10 @@ final class RunRows {
   private final Set<String> openGroups = new HashSet<>();
   private final ReadOnlyIntegerWrapper checkChanges = new ReadOnlyIntegerWrapper();
   private final Supplier<DatasetNames> datasets;
+  private @Nullable DatasetNames sortedWithNames;
   private boolean checkingAll;
 
-  /** Also counts hidden and deleted rows; 0 saves a pass over all rows at each update. */
+  /** The number of checked rows, with hidden and deleted ones; 0 saves a pass over all rows. */
   private int checkedRows;
 
   private List<RunView> runs = List.of();
@@ -53,6 +55,7 @@ final class RunRows {
   }
 
   void sortBy(RunRowOrder order) {
+    byId.values().forEach(RunRow::forgetSortValue);
     shown.sortBy(order);
   }
 
@@ -111,7 +114,11 @@ final class RunRows {
     DatasetNames names = datasets.get();
     matching = runs.stream().filter(run -> filter.matches(run, names)).toList();
     Set<RunRow> wanted = new LinkedHashSet<>(2 * matching.size());
-    boolean changed = false;
+    boolean changed = !names.equals(sortedWithNames);
+    if (changed) {
+      sortedWithNames = names;
+      byId.values().forEach(RunRow::forgetSortValue);
+    }
     for (RunEntry entry : grouping.entries(matching, searches, openGroups)) {
       RunRow row = row(entry);
       wanted.add(row);

@@ -246,7 +246,7 @@ final class RunsTableColumns {
     return search == null ? LocalFormats.NONE : ReasonTexts.of(texts, search);
   }
 
-  /** Until the last poll, because the values must not change while they are sorted. */
+  /** The duration up to the last poll, because the values must not change while they are sorted. */
   private double millis(RunEntry entry) {
     return entryTexts
         .duration(entry, context.connection().snapshot().get().at())

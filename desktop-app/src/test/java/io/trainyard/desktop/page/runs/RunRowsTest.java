@@ -11,12 +11,33 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Test;
 
 class RunRowsTest {
   private final RunRows rows = new RunRows(() -> DatasetNames.NONE);
   private final RunView first = SampleRuns.run("a", RunState.RUNNING);
   private final RunView second = SampleRuns.run("b", RunState.SUCCEEDED);
+
+  @Test
+  void sortsAgainWhenDatasetsGetOtherNames() {
+    ObjectProperty<DatasetNames> names = new SimpleObjectProperty<>(DatasetNames.NONE);
+    RunRows sorted = new RunRows(names::get);
+    Function<RunEntry, SortValue> name =
+        entry -> SortValue.ofText(names.get().byId().getOrDefault(entry.id(), entry.id()));
+    sorted.sortBy(new RunRowOrder(Comparator.comparing(row -> row.sortValue(name))));
+    sorted.show(List.of(first, second), List.of());
+    assertThat(sorted.shown()).extracting(RunRow::run).containsExactly(first, second);
+
+    names.set(new DatasetNames(Map.of(first.runId(), "zoo"), Set.of("zoo")));
+    sorted.show(List.of(first, second), List.of());
+
+    assertThat(sorted.shown()).extracting(RunRow::run).containsExactly(second, first);
+  }
 
   @Test
   void keepsRowAndCheckBoxWhenARunChanges() {

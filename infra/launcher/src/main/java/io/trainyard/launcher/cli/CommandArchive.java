@@ -28,7 +28,8 @@ record CommandArchive(Path file) {
 
   /** Rehearses in a new JVM that writes the archive at its exit. Returns its exit code. */
   int rehearseAndWrite(boolean window) throws IOException, InterruptedException {
-    return java("-XX:ArchiveClassesAtExit=" + file, MAIN, "rehearse", "--force", "--window=" + window)
+    return java(
+            "-XX:ArchiveClassesAtExit=" + file, MAIN, "rehearse", "--force", "--window=" + window)
         .inheritIO()
         .start()
         .waitFor();

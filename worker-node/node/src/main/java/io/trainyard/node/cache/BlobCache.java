@@ -74,8 +74,8 @@ public final class BlobCache {
   }
 
   /**
-   * Returns the raw bytes of a chunk in an array of their length from {@code arrays}. Shares no request
-   * with other readers, so the caller may overwrite the array later.
+   * Returns the raw bytes of a chunk in an array of their length from {@code arrays}. Shares no
+   * request with other readers, so the caller may overwrite the array later.
    */
   public CachedBlob readInto(String id, IntFunction<byte[]> arrays) {
     return fetch(id, arrays);
