@@ -2,8 +2,8 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.ConvolutionShape.PATCHES_IN_WINDOW;
 import static io.trainyard.simd.ConvolutionShape.SIDE;
-import static io.trainyard.simd.Vectors.FLOATS;
-import static io.trainyard.simd.Vectors.LANES;
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
 
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;

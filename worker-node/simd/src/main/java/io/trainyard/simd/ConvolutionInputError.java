@@ -12,7 +12,7 @@ final class ConvolutionInputError {
   private final int filters;
   private final int[] windowStarts;
   private final int[] patchStarts;
-  private final FilterPatches weights;
+  private final PaddedFilterWeights weights;
 
   /** One list for each winner. The last takes the filters without one, which saves a condition. */
   private final WeightedPatches[] filtersOfWinner = new WeightedPatches[NO_WINNER + 1];
@@ -23,7 +23,7 @@ final class ConvolutionInputError {
     this.filters = shape.filters();
     this.windowStarts = shape.windowStarts();
     this.patchStarts = shape.patchStarts();
-    this.weights = new FilterPatches(shape);
+    this.weights = new PaddedFilterWeights(shape);
     int row = weights.row();
     Arrays.setAll(filtersOfWinner, i -> new WeightedPatches(filters, row, row, shape.inputRow()));
   }

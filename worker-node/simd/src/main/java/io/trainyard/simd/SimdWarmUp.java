@@ -19,14 +19,14 @@ public final class SimdWarmUp {
     if (STARTED.getAndSet(true)) {
       return;
     }
-    ConvolutionStack stack = new ConvolutionStack(1, 14, 14, List.of(32, 32));
-    float[] parameters = random(stack.parameters());
-    float[] input = random(stack.inputs());
-    float[] output = new float[stack.outputs()];
-    float[] gradient = new float[stack.parameters()];
+    ConvolutionLayers layers = new ConvolutionLayers(1, 14, 14, List.of(32, 32));
+    float[] parameters = random(layers.parameters());
+    float[] input = random(layers.inputs());
+    float[] output = new float[layers.outputs()];
+    float[] gradient = new float[layers.parameters()];
     for (int pass = 0; pass < PASSES; pass++) {
-      stack.forward(parameters, input, 1, output);
-      stack.backward(parameters, output, 1, gradient);
+      layers.forward(parameters, input, 1, output);
+      layers.backward(parameters, output, 1, gradient);
     }
   }
 

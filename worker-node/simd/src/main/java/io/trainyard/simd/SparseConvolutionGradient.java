@@ -13,7 +13,7 @@ final class SparseConvolutionGradient implements ConvolutionGradient {
   private final ConvolutionShape shape;
   private final int[] windowStarts;
   private final int[] patchStarts;
-  private final FilterPatches weightGradient;
+  private final PaddedFilterWeights weightGradient;
   private final float[] biasGradient;
   private final WeightedPatches winningPatches;
 
@@ -21,7 +21,7 @@ final class SparseConvolutionGradient implements ConvolutionGradient {
     this.shape = shape;
     this.windowStarts = shape.windowStarts();
     this.patchStarts = Arrays.copyOf(shape.patchStarts(), NO_WINNER + 1);
-    this.weightGradient = new FilterPatches(shape);
+    this.weightGradient = new PaddedFilterWeights(shape);
     this.biasGradient = new float[shape.filters()];
     int row = weightGradient.row();
     this.winningPatches = new WeightedPatches(shape.windows(), row, shape.inputRow(), row);

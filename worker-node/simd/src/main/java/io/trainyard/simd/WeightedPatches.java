@@ -1,7 +1,7 @@
 package io.trainyard.simd;
 
-import static io.trainyard.simd.Vectors.FLOATS;
-import static io.trainyard.simd.Vectors.LANES;
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
 
 import jdk.incubator.vector.FloatVector;
 

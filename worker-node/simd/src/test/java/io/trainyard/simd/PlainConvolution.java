@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 /**
  * Convolution, pooling and ReLU of one item as their definitions say, in double precision. Numbers
- * are in the order that {@link ConvolutionStack} uses outside.
+ * are in the order that {@link ConvolutionLayers} uses outside.
  *
  * @param first the index of its first parameter
  */

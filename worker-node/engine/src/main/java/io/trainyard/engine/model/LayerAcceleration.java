@@ -90,7 +90,7 @@ final class LayerAcceleration {
   /** Empty if there are none for this network, or this JVM cannot run them. */
   static Optional<SimdConvolutions> simdConvolutions(NetworkLayout layout) {
     return SimdAvailability.isAvailable()
-        ? layout.architecture().convolutionStack(layout.networkShape()).map(SimdConvolutions::new)
+        ? layout.architecture().convolutionLayers(layout.networkShape()).map(SimdConvolutions::new)
         : Optional.empty();
   }
 

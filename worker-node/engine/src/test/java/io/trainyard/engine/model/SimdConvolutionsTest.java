@@ -12,7 +12,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.data.Batch;
 import io.trainyard.engine.data.ItemShape;
 import io.trainyard.engine.kernel.SimdConvolutions;
-import io.trainyard.simd.ConvolutionStack;
+import io.trainyard.simd.ConvolutionLayers;
 import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +96,7 @@ class SimdConvolutionsTest {
 
     assertThat(convolutions.supports(512)).isTrue();
     assertThat(convolutions.supports(2048)).isFalse();
-    ConvolutionStack wide = new ConvolutionStack(1, 28, 28, List.of(512, 512, 512));
+    ConvolutionLayers wide = new ConvolutionLayers(1, 28, 28, List.of(512, 512, 512));
     assertThat(new SimdConvolutions(wide).supports(1)).isFalse();
   }
 

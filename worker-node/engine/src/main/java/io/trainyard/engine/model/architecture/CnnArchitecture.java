@@ -3,7 +3,7 @@ package io.trainyard.engine.model.architecture;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.engine.data.ItemShape;
-import io.trainyard.simd.ConvolutionStack;
+import io.trainyard.simd.ConvolutionLayers;
 import java.util.List;
 import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
@@ -60,8 +60,8 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
   }
 
   @Override
-  public Optional<ConvolutionStack> convolutionStack(List<Integer> input) {
-    return Optional.of(new ConvolutionStack(input.get(0), input.get(1), input.get(2), filters));
+  public Optional<ConvolutionLayers> convolutionLayers(List<Integer> input) {
+    return Optional.of(new ConvolutionLayers(input.get(0), input.get(1), input.get(2), filters));
   }
 
   @Override

@@ -6,7 +6,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.data.ItemShape;
-import io.trainyard.simd.ConvolutionStack;
+import io.trainyard.simd.ConvolutionLayers;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ public interface NetworkArchitecture {
    *
    * @param input the shape of an item in the {@link #inputFormat}
    */
-  default Optional<ConvolutionStack> convolutionStack(List<Integer> input) {
+  default Optional<ConvolutionLayers> convolutionLayers(List<Integer> input) {
     return Optional.empty();
   }
 

@@ -4,9 +4,9 @@ import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /** The vectors that this package uses: the widest of this processor. */
-final class Vectors {
+final class VectorWidth {
   static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
   static final int LANES = FLOATS.length();
 
-  private Vectors() {}
+  private VectorWidth() {}
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * <p>Inputs, outputs and errors are ordered by item, channel, row, column. The parameters of each
  * convolution are its biases, then its weights by filter, channel, row, column.
  */
-public final class ConvolutionStack {
+public final class ConvolutionLayers {
   /** Vectors are read and written whole, even at the end of an array. */
   private static final int SLACK = Math.max(ConvolutionForward.BLOCK, WeightedPatches.STRIP);
 
@@ -19,7 +19,7 @@ public final class ConvolutionStack {
 
   private final List<ConvolutionShape> shapes = new ArrayList<>();
 
-  /** Created by the first batch: a stack that is never used takes no memory. */
+  /** Created by the first batch: layers that are never used take no memory. */
   private final List<Layer> layers = new ArrayList<>();
 
   /** The input of each item of the batch. Like the layers' lists, it grows to the largest batch. */
@@ -51,7 +51,7 @@ public final class ConvolutionStack {
    * @param filters of each convolution; at least one
    * @throws IllegalArgumentException if the items are too small for so many convolutions
    */
-  public ConvolutionStack(int channels, int height, int width, List<Integer> filters) {
+  public ConvolutionLayers(int channels, int height, int width, List<Integer> filters) {
     shapes.add(new ConvolutionShape(height, width, channels, filters.get(0)));
     filters.stream()
         .skip(1)
@@ -72,7 +72,7 @@ public final class ConvolutionStack {
     return shapes.get(shapes.size() - 1).outputs();
   }
 
-  /** The heap that the stack needs for a batch, and keeps afterwards. */
+  /** The heap that the layers need for a batch, and keep afterwards. */
   public long bytes(long items) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputs()).sum();
     // One item's errors take about as much as two more items.

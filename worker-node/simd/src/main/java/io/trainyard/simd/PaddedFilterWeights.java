@@ -7,7 +7,7 @@ import static io.trainyard.simd.WeightedPatches.STRIP;
  * A number for each weight of a convolution, with those of each filter ordered like a patch of the
  * input. Rows are filled up to whole strips of {@link WeightedPatches}. Not thread-safe.
  */
-final class FilterPatches {
+final class PaddedFilterWeights {
   private final int row;
   private final float[] numbers;
 
@@ -16,7 +16,7 @@ final class FilterPatches {
 
   private final int firstWeight;
 
-  FilterPatches(ConvolutionShape shape) {
+  PaddedFilterWeights(ConvolutionShape shape) {
     this.row = ((shape.patchRow() - 1) / STRIP + 1) * STRIP;
     this.numbers = new float[shape.filters() * SIDE * row];
     this.indexes = new int[shape.filters() * shape.weights()];

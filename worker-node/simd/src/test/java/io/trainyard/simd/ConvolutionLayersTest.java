@@ -10,7 +10,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ConvolutionStackTest {
+class ConvolutionLayersTest {
   /** Small whole numbers give exact sums and many ties, which the first patch must win. */
   @Test
   void equalsTheDefinitionForRandomShapes() {
@@ -30,16 +30,16 @@ class ConvolutionStackTest {
   @Test
   void givesTheSameBitsWhateverTheWidthOfVectorsAndTheCompiler() {
     SplittableRandom random = new SplittableRandom(1);
-    ConvolutionStack stack = new ConvolutionStack(3, 14, 13, List.of(21, 40));
-    float[] parameters = numbers(stack.parameters(), () -> random.nextDouble(-1, 1));
-    float[] input = numbers(2 * stack.inputs(), random::nextDouble);
-    float[] error = numbers(2 * stack.outputs(), () -> random.nextDouble(-1, 1));
+    ConvolutionLayers layers = new ConvolutionLayers(3, 14, 13, List.of(21, 40));
+    float[] parameters = numbers(layers.parameters(), () -> random.nextDouble(-1, 1));
+    float[] input = numbers(2 * layers.inputs(), random::nextDouble);
+    float[] error = numbers(2 * layers.outputs(), () -> random.nextDouble(-1, 1));
     float[] output = new float[error.length];
     float[] gradient = new float[parameters.length];
 
     for (int pass = 0; pass < 1_000; pass++) {
-      stack.forward(parameters, input, 2, output);
-      stack.backward(parameters, error, 2, gradient);
+      layers.forward(parameters, input, 2, output);
+      layers.backward(parameters, error, 2, gradient);
       assertThat(List.of(Arrays.hashCode(output), Arrays.hashCode(gradient)))
           .containsExactly(576072227, -1134282506);
     }
@@ -48,34 +48,34 @@ class ConvolutionStackTest {
   @Test
   void refusesItemsThatAreTooSmall() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ConvolutionStack(1, 9, 20, List.of(4, 4)))
+        .isThrownBy(() -> new ConvolutionLayers(1, 9, 20, List.of(4, 4)))
         .withMessageContaining("3x9x4");
   }
 
   private static void assertEqualsDefinition(
       ConvolutionShape shape, int filters, DoubleSupplier values) {
-    ConvolutionStack stack =
-        new ConvolutionStack(
+    ConvolutionLayers layers =
+        new ConvolutionLayers(
             shape.channels(), shape.height(), shape.width(), List.of(shape.filters(), filters));
-    float[] parameters = numbers(stack.parameters(), values);
-    float[] input = numbers(2 * stack.inputs(), values);
-    float[] error = numbers(2 * stack.outputs(), values);
+    float[] parameters = numbers(layers.parameters(), values);
+    float[] input = numbers(2 * layers.inputs(), values);
+    float[] error = numbers(2 * layers.outputs(), values);
     float[] output = new float[error.length];
     float[] gradient = new float[parameters.length];
 
-    stack.forward(parameters, input, 2, output);
-    stack.backward(parameters, error, 2, gradient);
+    layers.forward(parameters, input, 2, output);
+    layers.backward(parameters, error, 2, gradient);
 
     PlainConvolution first = new PlainConvolution(shape, 0);
     PlainConvolution second = new PlainConvolution(shape.next(filters), shape.parameters());
     double[] expected = new double[gradient.length];
     for (int item = 0; item < 2; item++) {
-      double[] pixels = part(input, item, stack.inputs());
+      double[] pixels = part(input, item, layers.inputs());
       double[] between = first.forward(parameters, pixels);
-      assertThat(part(output, item, stack.outputs()))
+      assertThat(part(output, item, layers.outputs()))
           .as("output of %s, then %d filters", shape, filters)
           .isEqualTo(second.forward(parameters, between));
-      double[] errors = part(error, item, stack.outputs());
+      double[] errors = part(error, item, layers.outputs());
       first.backward(
           parameters, pixels, second.backward(parameters, between, errors, expected), expected);
     }
