@@ -18,7 +18,7 @@ record DiskSample(Map<String, Long> parts, Map<String, Long> topics) {
   private static final Pattern KAFKA_SEGMENT =
       Pattern.compile("data/kafka-\\d+/([^/]+)-\\d+/\\d+\\.log(\\.deleted)?");
 
-  /** Kafka sets the length of an index in advance, so it takes far less space than its size. */
+  /** Not counted: an index is a sparse file of 10 MB that occupies a few kB. */
   private static final Pattern KAFKA_INDEX =
       Pattern.compile("data/kafka-\\d+/.*\\.(time)?index(\\.deleted)?");
 
@@ -44,6 +44,9 @@ record DiskSample(Map<String, Long> parts, Map<String, Long> topics) {
         home,
         (file, bytes) -> {
           String path = cluster.relativize(file).toString();
+          if (KAFKA_INDEX.matcher(path).matches()) {
+            return;
+          }
           Matcher segment = KAFKA_SEGMENT.matcher(path);
           if (segment.matches()) {
             topics.merge(segment.group(1), bytes, Long::sum);
@@ -54,9 +57,6 @@ record DiskSample(Map<String, Long> parts, Map<String, Long> topics) {
   }
 
   private static String partOf(String path) {
-    if (KAFKA_INDEX.matcher(path).matches()) {
-      return "kafka indexes (sparse)";
-    }
     Matcher table = CASSANDRA_TABLE.matcher(path);
     if (table.matches()) {
       return "cassandra table " + table.group(1);

@@ -20,7 +20,7 @@ class DiskSampleTest {
   }
 
   @Test
-  void sumsUpTopicsAndPartsOverAllReplicas() throws IOException {
+  void sumsUpTopicsAndPartsOverAllReplicasWithoutSparseIndexes() throws IOException {
     write("data/kafka-1/trainyard.metrics-0/00000000000000000000.log", 1);
     write("data/kafka-2/trainyard.metrics-5/00000000000000000070.log.deleted", 2);
     write("data/kafka-1/__consumer_offsets-3/00000000000000000000.log", 4);
@@ -41,14 +41,13 @@ class DiskSampleTest {
         .isEqualTo(
             Map.of(
                 "kafka topics", 7L,
-                "kafka indexes (sparse)", 8L,
                 "kafka other", 16L,
                 "cassandra table blob_parts", 96L,
                 "cassandra commitlog", 128L,
                 "cassandra other", 256L,
                 "logs of services", 512L,
                 "other", 1024L));
-    assertThat(sample.total()).isEqualTo(2047);
+    assertThat(sample.total()).isEqualTo(2039);
   }
 
   @Test
