@@ -1,6 +1,7 @@
 package io.trainyard.launcher.cli;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.launcher.cli.text.LineWrapper;
 import io.trainyard.launcher.cli.text.Style;
 import io.trainyard.launcher.cli.text.Table;
 import java.nio.charset.Charset;
@@ -32,6 +33,20 @@ public record TerminalOutput(
 
   public void print(String text) {
     console.writer().println(text);
+  }
+
+  /**
+   * Prints a line that is {@link LineWrapper broken} to fit the terminal. In a pipe or a file it
+   * stays one line.
+   *
+   * @param indent the width of its label
+   */
+  public void printWrapped(String text, int indent) {
+    if (interactive) {
+      new LineWrapper(width.getAsInt(), indent).wrap(text).forEach(this::print);
+    } else {
+      print(text);
+    }
   }
 
   /** Prints to the error stream, so that the text does not disturb a pipe. */

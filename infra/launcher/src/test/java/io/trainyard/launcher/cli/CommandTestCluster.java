@@ -10,6 +10,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.launcher.cli.text.Style;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,15 +76,26 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
 
   /** Runs a command and returns its exit code. */
   public int run(String... words) {
-    Console console =
-        new Console(
-            Map.of(),
-            new PrintWriter(out, true),
-            new PrintWriter(err, true),
-            new BufferedReader(new StringReader("")),
-            false);
-    CommandContext context =
-        new CommandContext(TerminalOutput.of(console), this, Clock.fixed(NOW, ZoneOffset.UTC));
+    return run(TerminalOutput.of(console()), words);
+  }
+
+  /** Runs a command in a terminal without colours and returns its exit code. */
+  public int runInTerminal(int columns, String... words) {
+    return run(new TerminalOutput(console(), true, false, Style.PLAIN, () -> columns), words);
+  }
+
+  private Console console() {
+    return new Console(
+        Map.of(),
+        new PrintWriter(out, true),
+        new PrintWriter(err, true),
+        new BufferedReader(new StringReader("")),
+        false);
+  }
+
+  private int run(TerminalOutput output, String... words) {
+    Console console = output.console();
+    CommandContext context = new CommandContext(output, this, Clock.fixed(NOW, ZoneOffset.UTC));
     CommandLine program = ClientCommands.addTo(new CommandLine(new Root()), context);
     CommandFailureHandler commandFailureHandler = new CommandFailureHandler(console, this);
     return program

@@ -21,10 +21,10 @@ public final class DatasetText {
       first += " Its other name " + Words.safe(otherName) + " works, too.";
     }
     String second =
-        "%s items in %s chunks, %s uncompressed, %s stored, %s; source: %s; time: %s."
+        "%s items in %s, %s uncompressed, %s stored, %s; source: %s; time: %s."
             .formatted(
                 QuantityFormat.count(answer.items()),
-                answer.chunks(),
+                QuantityFormat.count(answer.chunks(), "chunk"),
                 QuantityFormat.bytes(answer.rawBytes()),
                 QuantityFormat.bytes(answer.storedBytes()),
                 copies(answer.copies()),

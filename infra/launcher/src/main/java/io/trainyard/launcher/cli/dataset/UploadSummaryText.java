@@ -75,7 +75,7 @@ final class UploadSummaryText {
     addGroup(
         "filled",
         column -> column.gaps() > 0 && isLearned(column),
-        column -> column.name() + " (" + plural(column.gaps(), "empty cell", "empty cells") + ")");
+        column -> column.name() + " (" + QuantityFormat.count(column.gaps(), "empty cell") + ")");
   }
 
   private static Predicate<ColumnPreview> with(ColumnUse use) {
@@ -100,10 +100,6 @@ final class UploadSummaryText {
         + " ("
         + (few ? String.join(", ", column.values()) : column.distinct() + " values")
         + ")";
-  }
-
-  private static String plural(long count, String one, String many) {
-    return QuantityFormat.count(count) + " " + (count == 1 ? one : many);
   }
 
   private static <T> String some(List<T> all, int limit, Function<T, String> text) {

@@ -58,7 +58,7 @@ final class PredictionCsvFile implements PredictionView {
 
   private String classified() {
     int answers = count - failed.count();
-    String all = QuantityFormat.count(count) + (count == 1 ? " file" : " files");
+    String all = QuantityFormat.count(count, "file");
     return (answers == count ? all : QuantityFormat.count(answers) + " of " + all)
         + (answers == 1 ? " was" : " were");
   }

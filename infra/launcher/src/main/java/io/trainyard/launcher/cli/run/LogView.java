@@ -81,12 +81,10 @@ public interface LogView {
     }
 
     private String change(RunChange change) {
-      String reason = change.reason();
-      return "run %s is %s%s%s"
+      return "run %s is %s%s"
           .formatted(
               Words.printable(change.runId()),
-              commandOutput.style().state(change.state()),
-              reason == null ? "" : ": " + Words.safe(reason),
+              RunStateText.of(change.state(), change.reason(), commandOutput.style()),
               RestartedAttemptText.of(change));
     }
   }

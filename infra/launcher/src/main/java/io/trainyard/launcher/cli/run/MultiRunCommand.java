@@ -2,7 +2,6 @@ package io.trainyard.launcher.cli.run;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.launcher.cli.CommandContext;
 import io.trainyard.launcher.cli.JsonLinesCommand;
@@ -24,8 +23,8 @@ abstract class MultiRunCommand extends JsonLinesCommand {
 
   /** Describes the run after the request. */
   String describe(RunView run) {
-    String state = context.terminal().style().state(run.state());
-    return "Run " + run.runId() + " is " + state + ": " + Words.safe(run.reason());
+    String state = RunStateText.of(run.state(), run.reason(), context.terminal().style());
+    return "Run " + run.runId() + " is " + state;
   }
 
   @Override

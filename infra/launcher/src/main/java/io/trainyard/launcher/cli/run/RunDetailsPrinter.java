@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the details of a run. */
 final class RunDetailsPrinter {
+  private static final int LABEL_WIDTH = 12;
+
   private final RunView run;
   private final TerminalOutput commandOutput;
   private final TimeFormat timeFormat;
@@ -65,8 +67,7 @@ final class RunDetailsPrinter {
   private void identity() {
     line("run", run.runId());
     optional("name", run.name());
-    commandOutput.print(
-        label("state") + commandOutput.style().state(run.state()) + ", " + safe(run.reason()));
+    labelled("state", RunStateText.of(run.state(), run.reason(), commandOutput.style()));
     RunError error = run.error();
     if (error != null) {
       line("error", error.code() + ": " + error.message());
@@ -109,9 +110,9 @@ final class RunDetailsPrinter {
     line("dataset", dataset + (id == null ? "" : " (" + id + ")"));
     line(
         "settings",
-        "%s epochs, batch size %s, learning rate %s, seed %s"
+        "%s, batch size %s, learning rate %s, seed %s"
             .formatted(
-                with.epochs(),
+                QuantityFormat.count(with.epochs(), "epoch"),
                 with.batchSize(),
                 QuantityFormat.number(with.learningRate()),
                 with.seed()));
@@ -277,15 +278,12 @@ final class RunDetailsPrinter {
   }
 
   private void line(String label, String value) {
-    commandOutput.print(label(label) + safe(value));
+    labelled(label, Words.safe(value));
   }
 
-  private String label(String label) {
-    return commandOutput.style().dim(String.format(java.util.Locale.ROOT, "%-12s", label));
-  }
-
-  private static String safe(String text) {
-    return Words.safe(text);
+  private void labelled(String label, String styled) {
+    String padded = label + " ".repeat(LABEL_WIDTH - label.length());
+    commandOutput.printWrapped(commandOutput.style().dim(padded) + styled, LABEL_WIDTH);
   }
 
   private static String or(@Nullable String value, String otherwise) {

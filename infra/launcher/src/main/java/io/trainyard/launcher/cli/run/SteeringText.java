@@ -12,7 +12,7 @@ final class SteeringText {
   static String value(Steering steering) {
     return switch (steering.key()) {
       case LEARNING_RATE -> "learning rate " + QuantityFormat.number(steering.value());
-      case EPOCHS -> QuantityFormat.number(steering.value()) + " epochs";
+      case EPOCHS -> QuantityFormat.count(Math.round(steering.value()), "epoch");
     };
   }
 

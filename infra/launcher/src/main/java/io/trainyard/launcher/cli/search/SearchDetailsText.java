@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.launcher.cli.text.HyperparameterText;
+import io.trainyard.launcher.cli.text.QuantityFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,12 +18,12 @@ final class SearchDetailsText {
   /** Such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
   static String plan(SearchView search) {
     Integer minutes = search.minutes();
-    return "%s, %s trials of up to %s epochs%s"
+    return "%s, %s of up to %s%s"
         .formatted(
             search.method().name().toLowerCase(Locale.ROOT),
-            search.runs(),
-            search.epochs(),
-            minutes == null ? "" : ", " + minutes + " minutes");
+            QuantityFormat.count(search.runs(), "trial"),
+            QuantityFormat.count(search.epochs(), "epoch"),
+            minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));
   }
 
   /** Such as {@code learning rate 0.0001..0.01; dropout 0,0.2,0.5}. */

@@ -6,6 +6,7 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.launcher.cli.ClusterCommand;
 import io.trainyard.launcher.cli.CommandContext;
 import io.trainyard.launcher.cli.TerminalOutput;
+import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.TimeFormat;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class SearchShowCommand extends ClusterCommand {
     line("search", view.searchId());
     line("name", view.name());
     output.print(
-        label("state") + output.style().state(view.state()) + ", " + Words.safe(view.reason()));
+        label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()));
     line("model", view.model().name());
     line(
         "dataset",
@@ -57,8 +58,11 @@ public final class SearchShowCommand extends ClusterCommand {
     line("varies", SearchDetailsText.space(view));
     line(
         "trials",
-        "%s of %s have ended, %s epochs in total"
-            .formatted(view.endedTrials(), view.runs(), view.epochsTrained()));
+        "%s of %s have ended, %s in total"
+            .formatted(
+                view.endedTrials(),
+                view.runs(),
+                QuantityFormat.count(view.epochsTrained(), "epoch")));
     line("submitted", timeFormat.full(view.submittedAt()));
     line("ended", view.endedAt() == null ? null : timeFormat.full(view.endedAt()));
     if (!view.trials().isEmpty()) {

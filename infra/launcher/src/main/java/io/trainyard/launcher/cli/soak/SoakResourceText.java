@@ -1,5 +1,6 @@
 package io.trainyard.launcher.cli.soak;
 
+import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.Style;
 import io.trainyard.launcher.cli.text.Table;
 import java.util.ArrayList;
@@ -65,8 +66,11 @@ record SoakResourceText(SoakReport report) {
   }
 
   private static String disk(DiskUse disk) {
-    return "Data after %s minutes and %s runs: %s MB"
-        .formatted(Math.round(disk.minute()), disk.runs(), megabytes(disk.bytes()));
+    return "Data after %s and %s: %s MB"
+        .formatted(
+            QuantityFormat.count(Math.round(disk.minute()), "minute"),
+            QuantityFormat.count(disk.runs(), "run"),
+            megabytes(disk.bytes()));
   }
 
   private static String megabytes(EarlyAndLate bytes) {

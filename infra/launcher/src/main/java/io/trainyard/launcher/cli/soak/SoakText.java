@@ -1,6 +1,7 @@
 package io.trainyard.launcher.cli.soak;
 
 import io.trainyard.launcher.cli.AuditText;
+import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.Style;
 import io.trainyard.launcher.cli.text.Table;
 import java.util.ArrayList;
@@ -17,8 +18,9 @@ record SoakText(SoakReport report) {
   List<String> lines(Style style) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Soak of %s minutes on %s, seed %s."
-            .formatted(report.minutes(), report.dataset(), report.seed()));
+        "Soak of %s on %s, seed %s."
+            .formatted(
+                QuantityFormat.count(report.minutes(), "minute"), report.dataset(), report.seed()));
     lines.addAll(faults(style));
     lines.add(
         "Submissions: " + report.accepted() + " accepted; refused: " + counted(report.refused()));

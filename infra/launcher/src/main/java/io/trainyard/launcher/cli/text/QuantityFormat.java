@@ -29,6 +29,11 @@ public final class QuantityFormat {
     return String.format(Locale.ROOT, "%,d", number);
   }
 
+  /** With a noun whose plural ends in s: {@code 1 epoch}, {@code 1,234 epochs}. */
+  public static String count(long number, String noun) {
+    return count(number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
   /** A share of 0 to 1: {@code 98.71 %}. */
   public static String percent(double share) {
     return String.format(Locale.ROOT, "%.2f %%", share * 100);

@@ -23,17 +23,21 @@ public interface PreparationView {
   record Text(TerminalOutput commandOutput) implements PreparationView {
     @Override
     public void step(String sentence) {
-      commandOutput.print(Words.safe(sentence));
+      print(Words.safe(sentence));
     }
 
     @Override
     public void warning(String sentence) {
-      commandOutput.print(commandOutput.style().alarm(Words.safe(sentence)));
+      print(commandOutput.style().alarm(Words.safe(sentence)));
     }
 
     @Override
     public void stored(StoreAnswer dataset) {
-      DatasetText.stored(dataset).forEach(commandOutput::print);
+      DatasetText.stored(dataset).forEach(this::print);
+    }
+
+    private void print(String text) {
+      commandOutput.printWrapped(text, 0);
     }
   }
 

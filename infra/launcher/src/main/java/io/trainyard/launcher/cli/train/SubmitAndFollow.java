@@ -147,9 +147,9 @@ final class SubmitAndFollow {
         showsBar()
             ? TrainingProgressView.bar(commandOutput, System::nanoTime)
             : TrainingProgressView.lines(commandOutput, LINE_INTERVAL, System::nanoTime);
-    TrainResultText summary =
-        new TrainResultText(
-            commandOutput.style(),
+    TrainResultPrinter summary =
+        new TrainResultPrinter(
+            commandOutput,
             run -> ClassAccuracyText.namesOf(run, context.client()),
             this::clusterMemoryBytes);
     return new TrainingTextView(

@@ -3,6 +3,8 @@ package io.trainyard.launcher.cli.train;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -13,6 +15,7 @@ import io.trainyard.launcher.cli.TerminalOutput;
 import io.trainyard.launcher.cli.run.LogView;
 import io.trainyard.launcher.cli.run.ParentRunText;
 import io.trainyard.launcher.cli.run.RestartedAttemptText;
+import io.trainyard.launcher.cli.run.RunStateText;
 import io.trainyard.launcher.cli.run.RunWorkersText;
 import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.TimeFormat;
@@ -23,14 +26,17 @@ import org.jspecify.annotations.Nullable;
 /** Prints the events of a run as lines for people. */
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
+  private static final String NO_DETAILS = "waits for a free worker";
+  private static final int INDENT = 2;
 
   private final TerminalOutput commandOutput;
   private final TimeFormat timeFormat;
   private final TrainingProgressView progress;
-  private final TrainResultText summary;
+  private final TrainResultPrinter summary;
   private final Function<RunView, String> datasetName;
   private boolean lost;
   private @Nullable RunState shown;
+  private String shownReason = "";
   private int attempt;
   private int shownWorkers;
 
@@ -38,7 +44,7 @@ final class TrainingTextView implements TrainingView {
       TerminalOutput commandOutput,
       TimeFormat timeFormat,
       TrainingProgressView progress,
-      TrainResultText summary,
+      TrainResultPrinter summary,
       Function<RunView, String> datasetName) {
     this.commandOutput = commandOutput;
     this.timeFormat = timeFormat;
@@ -51,17 +57,17 @@ final class TrainingTextView implements TrainingView {
   public void submitted(RunView run) {
     Lineage parent = run.parent();
     line(
-        "Run %s: %s on %s, %s epochs, batch size %s, learning rate %s, seed %s%s"
+        "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
             .formatted(
                 commandOutput.style().bold(run.runId()),
                 run.model(),
                 Words.safe(datasetName.apply(run)),
-                run.hyperparameters().epochs(),
+                QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
                 run.hyperparameters().batchSize(),
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
                 parent == null ? "" : ", " + ParentRunText.of(parent)));
-    state(run.state(), run.reason(), 0);
+    state(run.state(), hasFreeWorker(run) ? NO_DETAILS : run.reason(), 0);
   }
 
   @Override
@@ -91,16 +97,32 @@ final class TrainingTextView implements TrainingView {
   @Override
   public void finished(RunView run) {
     progress.clear();
-    summary.lines(run).forEach(commandOutput::print);
+    summary.print(run);
+  }
+
+  /** Whether the run is queued only for the moment that the master needs to assign it. */
+  private static boolean hasFreeWorker(RunView run) {
+    CodedReason reason = run.codedReason();
+    return reason != null
+        && reason.code().equals(ReasonCode.NO_FREE_WORKER.name())
+        && reason.values().size() > 2
+        && reason.values().get(0) instanceof Number busy
+        && reason.values().get(1) instanceof Number all
+        && reason.values().get(2) instanceof Number ahead
+        && busy.longValue() + ahead.longValue() < all.longValue();
   }
 
   /** Prints a new state, and for a queued run also each new reason for waiting. */
   private void state(RunState state, String reason, int number) {
-    boolean shownBefore = state == shown && number == attempt && state != RunState.QUEUED;
+    // The live stream repeats the submission, with a reason that has no details.
+    boolean hasNews =
+        state == RunState.QUEUED && !reason.equals(NO_DETAILS) && !reason.equals(shownReason);
+    boolean shownBefore = state == shown && number == attempt && !hasNews;
     shown = state;
+    shownReason = reason;
     attempt = number;
     if (!shownBefore && !state.isTerminal()) {
-      line(commandOutput.style().state(state) + ": " + Words.safe(reason));
+      line(RunStateText.of(state, reason, commandOutput.style()));
     }
   }
 
@@ -149,6 +171,6 @@ final class TrainingTextView implements TrainingView {
 
   private void line(String text) {
     progress.clear();
-    commandOutput.print(text);
+    commandOutput.printWrapped(text, INDENT);
   }
 }

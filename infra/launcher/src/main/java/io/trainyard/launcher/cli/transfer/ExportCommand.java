@@ -118,8 +118,8 @@ public final class ExportCommand extends ClusterCommand {
   private static String contents(ExportIndex index) {
     int found = index.runs().size();
     int data = index.datasets().size();
-    String first = found == 1 ? "1 run" : found + " runs";
-    String second = data == 1 ? "1 dataset" : data + " datasets";
+    String first = QuantityFormat.count(found, "run");
+    String second = QuantityFormat.count(data, "dataset");
     return found == 0 ? second : data == 0 ? first : first + " and " + second;
   }
 }

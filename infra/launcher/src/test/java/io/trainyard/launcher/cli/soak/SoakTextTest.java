@@ -78,7 +78,7 @@ class SoakTextTest {
             "trainyard.logs       0.2      1.3     1.3",
             "DISK                 MB EARLY  MB LATE  MB MAX",
             "cassandra commitlog      67.1    134.2   268.4",
-            "Data after 1 minutes and 2 runs: 90 MB",
+            "Data after 1 minute and 2 runs: 90 MB",
             "Data after 30 minutes and 87 runs: 340 MB",
             "Audit: The audit found no violations.",
             "Audit: Replayed the journal in 0.5 s (events: 90, runs: 3). Verified checkpoints: 1,"

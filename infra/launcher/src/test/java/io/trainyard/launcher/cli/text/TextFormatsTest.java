@@ -35,6 +35,13 @@ class TextFormatsTest {
   }
 
   @Test
+  void usesTheSingularOnlyForOne() {
+    assertThat(QuantityFormat.count(0, "epoch")).isEqualTo("0 epochs");
+    assertThat(QuantityFormat.count(1, "epoch")).isEqualTo("1 epoch");
+    assertThat(QuantityFormat.count(1001, "epoch")).isEqualTo("1,001 epochs");
+  }
+
+  @Test
   void formatsRemainingTimeLikeAClock() {
     assertThat(QuantityFormat.clock(Duration.ofSeconds(12))).isEqualTo("0:12");
     assertThat(QuantityFormat.clock(Duration.ofSeconds(3723))).isEqualTo("1:02:03");

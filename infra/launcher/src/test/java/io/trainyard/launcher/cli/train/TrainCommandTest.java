@@ -2,16 +2,20 @@ package io.trainyard.launcher.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.launcher.cli.CommandTestCluster;
 import io.trainyard.launcher.cli.ExampleRuns;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrainCommandTest {
   private static final String RUN = "r-1";
@@ -68,12 +74,7 @@ class TrainCommandTest {
   void followsARunToItsEnd() {
     withMnist();
     withRun(ExampleRuns.succeeded(RUN));
-    cluster.on(
-        "/logs/stream",
-        exchange -> {
-          over.set(true);
-          CommandTestCluster.events(exchange, BEGINNING + SUCCESS);
-        });
+    withEvents(BEGINNING + SUCCESS);
 
     assertThat(cluster.run("train", "cnn", "--seed", "7", "--tags", "a,b")).isZero();
 
@@ -102,15 +103,53 @@ class TrainCommandTest {
   }
 
   @Test
+  void allLinesFitATerminalOf80Columns() {
+    withMnist();
+    withRun(ExampleRuns.succeeded(RUN));
+    withEvents(BEGINNING + SUCCESS);
+
+    assertThat(cluster.runInTerminal(80, "train", "cnn")).isZero();
+
+    assertThat(cluster.out().replace("\u001b[K", "").lines())
+        .allMatch(line -> line.length() <= 80)
+        .containsSubsequence(
+            "Time:  loading 1.2 s, training 35.0 s, validating 2.1 s, testing 1.0 s,",
+            "       saving 0.2 s; 39.5 s in total, 3,140 items/s");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0 | QUEUED: waits for a free worker",
+        "2 | QUEUED: waits for a free worker (2 of 2 busy)"
+      })
+  void reportsTheQueueOnceAndWithDetailsOnlyIfAllWorkersAreBusy(long busy, String line)
+      throws IOException {
+    RunView waiting = ExampleRuns.waiting(RUN, "waits for a free worker (" + busy + " of 2 busy)");
+    ObjectNode queued = (ObjectNode) Json.tree(Json.bytes(waiting));
+    queued.putPOJO("codedReason", CodedReason.of(ReasonCode.NO_FREE_WORKER, busy, 2, 0));
+    withMnist();
+    withRun(queued, ExampleRuns.succeeded(RUN));
+    withEvents(
+        """
+        id: 0
+        event: state
+        data: {"runId":"r-1","state":"QUEUED","reason":"waits for a free worker","attempt":0}
+
+        """
+            + SUCCESS);
+
+    assertThat(cluster.run("train", "cnn")).isZero();
+
+    assertThat(cluster.lines()).filteredOn(text -> text.startsWith("QUEUED")).containsExactly(line);
+  }
+
+  @Test
   void printsOneJsonObjectPerEvent() throws Exception {
     withMnist();
     withRun(ExampleRuns.succeeded(RUN));
-    cluster.on(
-        "/logs/stream",
-        exchange -> {
-          over.set(true);
-          CommandTestCluster.events(exchange, BEGINNING + SUCCESS);
-        });
+    withEvents(BEGINNING + SUCCESS);
 
     assertThat(cluster.run("train", "CNN", "--json")).isZero();
 
@@ -156,12 +195,7 @@ class TrainCommandTest {
   void printsWhyTheRunFailedAndExitsWithOne() {
     withMnist();
     withRun(ExampleRuns.failed(RUN));
-    cluster.on(
-        "/logs/stream",
-        exchange -> {
-          over.set(true);
-          CommandTestCluster.events(exchange, SUCCESS.replace("SUCCEEDED", "FAILED"));
-        });
+    withEvents(SUCCESS.replace("SUCCEEDED", "FAILED"));
 
     assertThat(cluster.run("train", "cnn")).isEqualTo(1);
     assertThat(cluster.out())
@@ -325,12 +359,7 @@ class TrainCommandTest {
   void summaryNamesTheHyperparametersAndTheEpochOfAnEarlyStop() {
     withMnist();
     withRun(ExampleRuns.stoppedEarly(RUN));
-    cluster.on(
-        "/logs/stream",
-        exchange -> {
-          over.set(true);
-          CommandTestCluster.events(exchange, BEGINNING + SUCCESS);
-        });
+    withEvents(BEGINNING + SUCCESS);
 
     assertThat(cluster.run("train", "cnn")).isZero();
 
@@ -355,13 +384,24 @@ class TrainCommandTest {
     cluster.on("/api/v1/datasets/mnist", stored("mnist", false));
   }
 
+  private void withEvents(String events) {
+    cluster.on(
+        "/logs/stream",
+        exchange -> {
+          over.set(true);
+          CommandTestCluster.events(exchange, events);
+        });
+  }
+
   private void withRun(RunView ended) {
+    withRun(ExampleRuns.queued(RUN, null), ended);
+  }
+
+  private void withRun(Object queued, RunView ended) {
     accepting();
     cluster.on(
         "/api/v1/runs/" + RUN,
-        exchange ->
-            CommandTestCluster.json(
-                exchange, 200, over.get() ? ended : ExampleRuns.queued(RUN, null)));
+        exchange -> CommandTestCluster.json(exchange, 200, over.get() ? ended : queued));
   }
 
   private void accepting() {
