@@ -13,8 +13,8 @@
 
   <logger name="org.nd4j" level="WARN"/>
   <logger name="org.deeplearning4j" level="WARN"/>
-  <!-- Misses classes of accelerators that are not there. -->
-  <logger name="org.deeplearning4j.common.config.DL4JClassLoading" level="OFF"/>
+  <!-- Logs an error for each optional class that is missing, at every start of a worker. -->
+  <logger name="org.deeplearning4j.config.DL4JClassLoading" level="OFF"/>
   <logger name="org.apache.kafka" level="${TRAINYARD_LOG_LEVEL_KAFKA:-WARN}"/>
   <!-- Says several times a second that a broker does not answer; health says it once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
