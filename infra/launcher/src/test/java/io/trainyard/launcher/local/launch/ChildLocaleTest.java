@@ -24,8 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Trainyard works in every locale of the user. */
 class ChildLocaleTest {
-  private static final Path SCRIPT = Path.of("../distribution/src/main/bin/trainyard");
-
   @TempDir Path folder;
 
   @Test
@@ -61,25 +59,8 @@ class ChildLocaleTest {
     "LANG=tr_TR.UTF-8, tr_TR.UTF-8"
   })
   void theCommandCanReadAllFileNames(String variable, String expected) throws IOException {
-    Path java = Files.createDirectories(folder.resolve("bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\necho ${LC_ALL:-${LC_CTYPE:-$LANG}}\n");
-    assertThat(java.toFile().setExecutable(true)).isTrue();
-    Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+    StartScript script = new StartScript(folder, "echo ${LC_ALL:-${LC_CTYPE:-$LANG}}");
 
-    Process script =
-        new ProcessBuilder(
-                List.of(
-                    "env",
-                    "-i",
-                    "PATH=/usr/bin:/bin",
-                    "TRAINYARD_JAVA=" + java,
-                    variable,
-                    "sh",
-                    SCRIPT.toString()))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-
-    assertThat(new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .isEqualToIgnoringNewLines(expected);
+    assertThat(script.run(List.of(variable))).isEqualToIgnoringNewLines(expected);
   }
 }
