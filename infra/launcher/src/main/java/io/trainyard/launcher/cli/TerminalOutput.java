@@ -36,8 +36,8 @@ public record TerminalOutput(
   }
 
   /**
-   * Prints a line that is {@link LineWrapper broken} to fit the terminal. In a pipe or a file it
-   * stays one line.
+   * Prints a line, {@link LineWrapper wrapped} to fit the terminal. In a pipe or a file it stays
+   * one line.
    *
    * @param indent the width of its label
    */

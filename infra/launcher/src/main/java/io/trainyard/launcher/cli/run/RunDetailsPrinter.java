@@ -177,7 +177,7 @@ final class RunDetailsPrinter {
     commandOutput.print("");
     new ClassAccuracyText(commandOutput.style(), classNames)
         .lines(result)
-        .forEach(commandOutput::print);
+        .forEach(line -> commandOutput.printWrapped(line, 0));
     confusion(result.confusion());
   }
 

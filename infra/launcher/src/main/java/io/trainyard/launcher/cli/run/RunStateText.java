@@ -8,14 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats the state of a run with its reason. */
 public final class RunStateText {
-  /** The master's reasons that only repeat the state. Events of the live stream have no code. */
+  /**
+   * Reasons that only repeat the state. Compared as text, because stream events have no reason
+   * code.
+   */
   private static final Set<String> REDUNDANT = Set.of("has succeeded", "was cancelled");
 
   private RunStateText() {}
 
   /** Such as {@code RUNNING: runs on worker-1}, or only {@code SUCCEEDED}. */
   public static String of(RunState state, @Nullable String reason, Style style) {
-    boolean adds = reason != null && !reason.isEmpty() && !REDUNDANT.contains(reason);
-    return style.state(state) + (adds ? ": " + Words.safe(reason) : "");
+    if (reason == null || reason.isEmpty() || REDUNDANT.contains(reason)) {
+      return style.state(state);
+    }
+    return style.state(state) + ": " + Words.safe(reason);
   }
 }

@@ -8,7 +8,6 @@ import io.trainyard.launcher.cli.CommandContext;
 import io.trainyard.launcher.cli.TerminalOutput;
 import io.trainyard.launcher.cli.text.QuantityFormat;
 import io.trainyard.launcher.cli.text.TimeFormat;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +22,8 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {"  trainyard search show last", "  trainyard search show flowers --json"})
 public final class SearchShowCommand extends ClusterCommand {
+  private static final int LABEL_WIDTH = 11;
+
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
   private String search;
@@ -75,11 +76,11 @@ public final class SearchShowCommand extends ClusterCommand {
 
   private void line(String label, @Nullable String value) {
     if (value != null) {
-      context.terminal().print(label(label) + Words.safe(value));
+      context.terminal().printWrapped(label(label) + Words.safe(value), LABEL_WIDTH);
     }
   }
 
   private String label(String label) {
-    return context.terminal().style().dim(String.format(Locale.ROOT, "%-11s", label));
+    return context.terminal().style().dim(label + " ".repeat(LABEL_WIDTH - label.length()));
   }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * command in backticks, so that users can copy ids and commands.
  *
  * @param columns the width of the terminal
- * @param indent the width of the line's label; the further lines start with as many spaces
+ * @param indent the width of the line's label; continuation lines start with as many spaces
  */
 public record LineWrapper(int columns, int indent) {
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]+m");
@@ -37,7 +37,9 @@ public record LineWrapper(int columns, int indent) {
     boolean inCommand = false;
     for (int at = 1; at < line.length(); at++) {
       char before = line.charAt(at - 1);
-      inCommand ^= before == '`';
+      if (before == '`') {
+        inCommand = !inCommand && line.indexOf('`', at) >= 0;
+      }
       if (inCommand || before == ' ' || line.charAt(at) != ' ') {
         continue;
       }

@@ -44,7 +44,7 @@ record TrainResultPrinter(
     RunResultText text = new RunResultText(result);
     String state = style.state(run.state());
     sentence("Run " + run.runId() + " " + state + ": " + style.bold(text.accuracy()));
-    new ClassAccuracyText(style, classNames.apply(run)).lines(result).forEach(output::print);
+    new ClassAccuracyText(style, classNames.apply(run)).lines(result).forEach(this::sentence);
     if (!run.hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Prints the events of a run as lines for people. */
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
-  private static final String NO_DETAILS = "waits for a free worker";
+  private static final String BARE_QUEUE_REASON = "waits for a free worker";
   private static final int INDENT = 2;
 
   private final TerminalOutput commandOutput;
@@ -67,7 +67,7 @@ final class TrainingTextView implements TrainingView {
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
                 parent == null ? "" : ", " + ParentRunText.of(parent)));
-    state(run.state(), hasFreeWorker(run) ? NO_DETAILS : run.reason(), 0);
+    state(run.state(), hasFreeWorker(run) ? BARE_QUEUE_REASON : run.reason(), 0);
   }
 
   @Override
@@ -100,7 +100,7 @@ final class TrainingTextView implements TrainingView {
     summary.print(run);
   }
 
-  /** Whether the run is queued only for the moment that the master needs to assign it. */
+  /** Whether the run is queued only until the master assigns it to a free worker. */
   private static boolean hasFreeWorker(RunView run) {
     CodedReason reason = run.codedReason();
     return reason != null
@@ -116,12 +116,14 @@ final class TrainingTextView implements TrainingView {
   private void state(RunState state, String reason, int number) {
     // The live stream repeats the submission, with a reason that has no details.
     boolean hasNews =
-        state == RunState.QUEUED && !reason.equals(NO_DETAILS) && !reason.equals(shownReason);
+        state == RunState.QUEUED
+            && !reason.equals(BARE_QUEUE_REASON)
+            && !reason.equals(shownReason);
     boolean shownBefore = state == shown && number == attempt && !hasNews;
     shown = state;
-    shownReason = reason;
     attempt = number;
     if (!shownBefore && !state.isTerminal()) {
+      shownReason = reason;
       line(RunStateText.of(state, reason, commandOutput.style()));
     }
   }

@@ -28,6 +28,12 @@ class LineWrapperTest {
   }
 
   @Test
+  void aSingleBacktickStartsNoCommand() {
+    assertThat(new LineWrapper(20, 0).wrap("it`s a note that is too long"))
+        .containsExactly("it`s a note that is", "too long");
+  }
+
+  @Test
   void keepsALongIdWholeAndBesideItsLabel() {
     String id = "a".repeat(64);
 

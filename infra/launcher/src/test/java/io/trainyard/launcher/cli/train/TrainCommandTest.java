@@ -131,14 +131,8 @@ class TrainCommandTest {
     queued.putPOJO("codedReason", CodedReason.of(ReasonCode.NO_FREE_WORKER, busy, 2, 0));
     withMnist();
     withRun(queued, ExampleRuns.succeeded(RUN));
-    withEvents(
-        """
-        id: 0
-        event: state
-        data: {"runId":"r-1","state":"QUEUED","reason":"waits for a free worker","attempt":0}
-
-        """
-            + SUCCESS);
+    String repeated = line.substring("QUEUED: ".length());
+    withEvents(queuedEvent(1, "waits for a free worker") + queuedEvent(2, repeated) + SUCCESS);
 
     assertThat(cluster.run("train", "cnn")).isZero();
 
@@ -382,6 +376,16 @@ class TrainCommandTest {
   private void withMnist() {
     cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of()));
     cluster.on("/api/v1/datasets/mnist", stored("mnist", false));
+  }
+
+  private static String queuedEvent(int id, String reason) {
+    return """
+    id: %d
+    event: state
+    data: {"runId":"r-1","state":"QUEUED","reason":"%s","attempt":0}
+
+    """
+        .formatted(id, reason);
   }
 
   private void withEvents(String events) {

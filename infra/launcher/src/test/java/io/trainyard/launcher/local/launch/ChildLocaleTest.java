@@ -11,8 +11,6 @@ import io.trainyard.launcher.local.data.LocalClusterFolder;
 import io.trainyard.launcher.local.install.ClassPath;
 import io.trainyard.launcher.local.install.Installation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
