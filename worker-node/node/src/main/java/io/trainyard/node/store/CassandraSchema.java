@@ -82,6 +82,7 @@ final class CassandraSchema {
   /** Creates missing tables, and then waits until every node that keeps copies knows them. */
   void create(TableCreationWaiter tableListener) {
     checkFormat();
+    upgradeBlobCompaction();
     if (missingTables().isEmpty()) {
       return;
     }
@@ -98,6 +99,27 @@ final class CassandraSchema {
       log.atWarn()
           .addKeyValue("nodes", session.getMetadata().getNodes().values())
           .log("Not every Cassandra node knows the schema yet; a node may be down");
+    }
+  }
+
+  /** The table also works without the change, so a failure does not stop the master. */
+  private void upgradeBlobCompaction() {
+    if (session
+        .getMetadata()
+        .getKeyspace(KEYSPACE)
+        .flatMap(keyspace -> keyspace.getTable(BlobCompaction.TABLE))
+        .filter(BlobCompaction::isCassandraDefault)
+        .isEmpty()) {
+      return;
+    }
+    try {
+      session.execute(
+          ddlStatement(
+              "ALTER TABLE %s.%s WITH %s"
+                  .formatted(KEYSPACE, BlobCompaction.TABLE, BlobCompaction.OPTION)));
+      log.info("The compaction of blob_parts was changed, so that space is freed sooner");
+    } catch (DriverException e) {
+      log.warn("The compaction of blob_parts was not changed; the next start tries again", e);
     }
   }
 
@@ -156,7 +178,8 @@ final class CassandraSchema {
         switch (table) {
           case "run_logs" ->
               " AND CLUSTERING ORDER BY (attempt DESC, sequence DESC, node_id ASC, at ASC)";
-          case "blobs", "blob_parts" -> BLOB_OPTIONS;
+          case "blobs" -> BLOB_OPTIONS;
+          case BlobCompaction.TABLE -> BLOB_OPTIONS + " AND " + BlobCompaction.OPTION;
           default -> "";
         };
     return "CREATE TABLE IF NOT EXISTS %s.%s %s WITH ID = %s%s AND comment = '%s'"
