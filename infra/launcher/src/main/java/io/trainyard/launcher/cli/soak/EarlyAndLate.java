@@ -13,13 +13,20 @@ record EarlyAndLate(long early, long late) {
    * @param samples in the order of time; at least one
    */
   static <T> EarlyAndLate of(List<T> samples, ToLongFunction<T> value) {
-    int count = samples.size();
-    return new EarlyAndLate(
-        median(samples.subList(count / 4, Math.max(count / 2, count / 4 + 1)), value),
-        median(samples.subList(count * 3 / 4, count), value));
+    return new EarlyAndLate(medianOfQuarter(2, samples, value), medianOfQuarter(4, samples, value));
   }
 
-  private static <T> long median(List<T> samples, ToLongFunction<T> value) {
-    return samples.stream().mapToLong(value).sorted().toArray()[samples.size() / 2];
+  /**
+   * How much the median changes from the third to the last quarter. It tells a value that still
+   * grows at the end from one that has levelled off.
+   */
+  static <T> long lateChange(List<T> samples, ToLongFunction<T> value) {
+    return medianOfQuarter(4, samples, value) - medianOfQuarter(3, samples, value);
+  }
+
+  private static <T> long medianOfQuarter(int quarter, List<T> samples, ToLongFunction<T> value) {
+    int from = samples.size() * (quarter - 1) / 4;
+    int to = Math.max(samples.size() * quarter / 4, from + 1);
+    return samples.subList(from, to).stream().mapToLong(value).sorted().toArray()[(to - from) / 2];
   }
 }

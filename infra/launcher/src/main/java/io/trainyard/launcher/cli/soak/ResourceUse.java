@@ -7,6 +7,7 @@ import java.util.List;
  * is the one that ran for the longest time, because faults replace processes.
  *
  * @param minutes how long the process was observed
+ * @param lateMemoryChange see {@link EarlyAndLate#lateChange}
  * @param heapMemory this and the next two are the kinds of {@link ResidentMemory}
  */
 record ResourceUse(
@@ -14,6 +15,7 @@ record ResourceUse(
     double minutes,
     long earlyMemory,
     long lateMemory,
+    long lateMemoryChange,
     long earlyOpenFiles,
     long lateOpenFiles,
     EarlyAndLate heapMemory,
@@ -32,6 +34,7 @@ record ResourceUse(
         samples.get(samples.size() - 1).minute() - samples.get(0).minute(),
         total.early(),
         total.late(),
+        EarlyAndLate.lateChange(memory, ResidentMemory::total),
         openFiles.early(),
         openFiles.late(),
         EarlyAndLate.of(memory, ResidentMemory::heap),

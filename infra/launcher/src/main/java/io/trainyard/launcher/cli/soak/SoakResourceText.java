@@ -28,13 +28,21 @@ record SoakResourceText(SoakReport report) {
 
   private Table processes() {
     Table table =
-        new Table("SERVICE", ">MINUTES", ">MB EARLY", ">MB LATE", ">FILES EARLY", ">FILES LATE");
+        new Table(
+            "SERVICE",
+            ">MINUTES",
+            ">MB EARLY",
+            ">MB LATE",
+            ">LATE CHANGE",
+            ">FILES EARLY",
+            ">FILES LATE");
     for (ResourceUse use : report.processes()) {
       table.row(
           use.service(),
           Long.toString(Math.round(use.minutes())),
           megabytes(use.earlyMemory()),
           megabytes(use.lateMemory()),
+          megabytes(use.lateMemoryChange()),
           Long.toString(use.earlyOpenFiles()),
           Long.toString(use.lateOpenFiles()));
     }
@@ -54,12 +62,13 @@ record SoakResourceText(SoakReport report) {
   }
 
   private static Table sizes(String title, List<StoredSize> sizes) {
-    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">MB MAX");
+    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">LATE CHANGE", ">MB MAX");
     for (StoredSize size : sizes) {
       table.row(
           size.name(),
           tenths(size.earlyBytes()),
           tenths(size.lateBytes()),
+          tenths(size.lateChangeBytes()),
           tenths(size.maxBytes()));
     }
     return table;
@@ -82,6 +91,6 @@ record SoakResourceText(SoakReport report) {
   }
 
   private static String tenths(long bytes) {
-    return String.format(Locale.ROOT, "%.1f", bytes / 1e6);
+    return String.format(Locale.ROOT, "%.1f", Math.round(bytes / 1e5) / 10.0);
   }
 }

@@ -6,9 +6,11 @@ import java.util.Map;
 /**
  * The size of a topic or of a part of the disk {@link EarlyAndLate early and late} in the soak.
  *
+ * @param lateChangeBytes see {@link EarlyAndLate#lateChange}
  * @param maxBytes the largest sample; sizes rise and fall with compactions and deleted segments
  */
-record StoredSize(String name, long earlyBytes, long lateBytes, long maxBytes) {
+record StoredSize(
+    String name, long earlyBytes, long lateBytes, long lateChangeBytes, long maxBytes) {
 
   /**
    * One size for each name, sorted by it.
@@ -27,6 +29,10 @@ record StoredSize(String name, long earlyBytes, long lateBytes, long maxBytes) {
   private static StoredSize of(String name, List<Long> bytes) {
     EarlyAndLate medians = EarlyAndLate.of(bytes, Long::longValue);
     return new StoredSize(
-        name, medians.early(), medians.late(), bytes.stream().reduce(0L, Math::max));
+        name,
+        medians.early(),
+        medians.late(),
+        EarlyAndLate.lateChange(bytes, Long::longValue),
+        bytes.stream().reduce(0L, Math::max));
   }
 }

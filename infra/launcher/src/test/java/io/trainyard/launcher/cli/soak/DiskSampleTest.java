@@ -56,7 +56,7 @@ class DiskSampleTest {
         List.of(Map.of("b", 9L), Map.of("b", 2L), Map.of("b", 3L), Map.of("a", 7L, "b", 4L));
 
     assertThat(StoredSize.of(samples))
-        .containsExactly(new StoredSize("a", 0, 7, 7), new StoredSize("b", 2, 4, 9));
+        .containsExactly(new StoredSize("a", 0, 7, 7, 7), new StoredSize("b", 2, 4, 1, 9));
   }
 
   @Test
