@@ -53,6 +53,7 @@ record SteeringTexts(Translations texts) {
     return texts.get(
         "compare.steered." + steering.key().name().toLowerCase(Locale.ROOT),
         texts.formats().shortest(steering.value()),
-        texts.formats().integer(after == null ? 0 : after));
+        texts.formats().integer(after == null ? 0 : after),
+        steering.value());
   }
 }

@@ -12,46 +12,51 @@ import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SteeringTextsTest {
   private static final RunView PLAIN =
       SampleRuns.run("plain", RunState.SUCCEEDED, run -> run.putArray("steering"));
-  private static final RunView STEERED =
-      SampleRuns.run(
-          "steered",
-          RunState.SUCCEEDED,
-          run -> {
-            var changes = run.putArray("steering");
-            for (SteerKey key : SteerKey.values()) {
-              changes
-                  .addObject()
-                  .put("key", key.name())
-                  .put("value", key == SteerKey.EPOCHS ? 12 : 0.0005)
-                  .put("request", changes.size())
-                  .put("requestedAt", "2026-11-23T20:00:00Z")
-                  .put("iteration", 1_500);
-            }
-          });
 
   private final SteeringTexts german = new SteeringTexts(new Translations(Language.GERMAN));
 
-  @Test
-  void wordsChangesDuringTheTrainingInTheLanguageOfTheWindow() {
+  private static RunView steered(int epochs) {
+    return SampleRuns.run(
+        "steered",
+        RunState.SUCCEEDED,
+        run -> {
+          var changes = run.putArray("steering");
+          for (SteerKey key : SteerKey.values()) {
+            changes
+                .addObject()
+                .put("key", key.name())
+                .put("value", key == SteerKey.EPOCHS ? epochs : 0.0005)
+                .put("request", changes.size())
+                .put("requestedAt", "2026-11-23T20:00:00Z")
+                .put("iteration", 1_500);
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1 Epoche", "12, 12 Epochen"})
+  void wordsChangesDuringTheTrainingInTheLanguageOfTheWindow(int epochs, String text) {
+    RunView steered = steered(epochs);
     Setting english = new Setting(Setting.Key.STEERED, List.of("-", "epochs 12 after 1500"));
     Setting seed = new Setting(Setting.Key.SEED, List.of("1", "2"));
     Comparison comparison =
         new Comparison(
-            List.of(Outcome.of(PLAIN, List.of()), Outcome.of(STEERED, List.of())),
+            List.of(Outcome.of(PLAIN, List.of()), Outcome.of(steered, List.of())),
             List.of(seed, english));
 
     Comparison translated =
-        german.translated(comparison, id -> id.equals("plain") ? PLAIN : STEERED);
+        german.translated(comparison, id -> id.equals("plain") ? PLAIN : steered);
 
     assertThat(translated.differing().get(0)).isEqualTo(seed);
     assertThat(translated.differing().get(1).values().get(0)).isEqualTo("–");
     assertThat(translated.differing().get(1).values().get(1).lines())
         .containsExactlyInAnyOrder(
-            "Lernrate 0,0005 nach Iteration 1.500", "12 Epochen nach Iteration 1.500");
+            "Lernrate 0,0005 nach Iteration 1.500", text + " nach Iteration 1.500");
   }
 }
