@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
@@ -64,7 +65,7 @@ public final class WaitReasons {
     int ahead = registry.countAhead(run);
     String position = ahead == 0 ? "next in the queue" : ahead + " before it in the queue";
     return new StateExplanation(
-        "waits for a free worker (" + busy + " of " + live + " busy, " + position + ")",
+        PlainRunReasons.QUEUED + " (" + busy + " of " + live + " busy, " + position + ")",
         CodedReason.of(ReasonCode.NO_FREE_WORKER, busy, live, ahead));
   }
 }

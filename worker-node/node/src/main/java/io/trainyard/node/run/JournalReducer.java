@@ -10,6 +10,7 @@ import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.search.Trial;
 import java.util.Optional;
 
@@ -98,7 +99,7 @@ public final class JournalReducer {
             null,
             trial);
     RunStatus status =
-        new RunStatus(new RunPhase.Queued(), entry.appendedAt(), "waits for a free worker");
+        new RunStatus(new RunPhase.Queued(), entry.appendedAt(), PlainRunReasons.QUEUED);
     int priority = event.priority() == null ? 0 : event.priority();
     Run run = Run.submitted(submission, priority, status);
     return Transition.counted(
@@ -143,6 +144,6 @@ public final class JournalReducer {
 
   private static Transition requeue(RunEventContext context, Attempt.Outcome how, String why) {
     return context.queued(
-        context.withClosedAttempt(how, why, null), "waits for a free worker (" + why + ")");
+        context.withClosedAttempt(how, why, null), PlainRunReasons.QUEUED + " (" + why + ")");
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.journal.JournalEvent.SteerApplied;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.node.run.JournalReducer.Transition;
 
 /** R4 and R5: which events of an owned attempt count. */
@@ -67,7 +68,8 @@ final class OwnerEventRules {
     if (event instanceof Succeeded succeeded) {
       long last = succeeded.result().lastIteration();
       Run closed = context.withClosedAttempt(Attempt.Outcome.SUCCEEDED, null, last);
-      return context.ended(closed, new RunPhase.Succeeded(succeeded.result()), "has succeeded");
+      return context.ended(
+          closed, new RunPhase.Succeeded(succeeded.result()), PlainRunReasons.SUCCEEDED);
     }
     if (event instanceof Failed failed) {
       String why = failed.error().message();

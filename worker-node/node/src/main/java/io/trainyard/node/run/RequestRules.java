@@ -8,6 +8,7 @@ import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.SteerRequested;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.node.run.JournalReducer.Transition;
@@ -89,7 +90,7 @@ final class RequestRules {
       return context.rejected("its search has not paused it");
     }
     if (phase instanceof RunPhase.Paused) {
-      return context.queued(context.run().withFailedAttempts(0), "waits for a free worker");
+      return context.queued(context.run().withFailedAttempts(0), PlainRunReasons.QUEUED);
     }
     if (phase instanceof RunPhase.Owned owned && owned.intent() == Intent.PAUSE) {
       String why = (owned.started() ? "runs on " : "was claimed by ") + owned.owner().workerId();

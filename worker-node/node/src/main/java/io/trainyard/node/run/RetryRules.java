@@ -4,6 +4,7 @@ import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.OwnerEvent;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.util.Optional;
@@ -88,7 +89,7 @@ final class RetryRules {
     }
     int attempt = closed.attemptNumber();
     return context.queued(
-        closed, "waits for a free worker (attempt " + attempt + ": " + ended.why() + ")");
+        closed, PlainRunReasons.QUEUED + " (attempt " + attempt + ": " + ended.why() + ")");
   }
 
   /** Without a report of its owner, an attempt counts up to its last checkpoint. */

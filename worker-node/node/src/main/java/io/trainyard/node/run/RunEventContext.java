@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param registry the registry at the event's offset
  */
 record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
-  /** The reason of a run that a user cancelled. */
-  static final String CANCELLED = "was cancelled";
 
   Instant appendedAt() {
     return entry.appendedAt();
@@ -49,7 +48,7 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
 
   /** Like {@link #paused}. */
   Transition cancelled(Run next, @Nullable String why) {
-    return ended(next, new RunPhase.Cancelled(), why == null ? CANCELLED : why);
+    return ended(next, new RunPhase.Cancelled(), why == null ? PlainRunReasons.CANCELLED : why);
   }
 
   /** The event counts, and the run reaches a final state. */

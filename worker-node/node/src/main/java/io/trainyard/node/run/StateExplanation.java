@@ -2,6 +2,7 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.PlainRunReasons;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public record StateExplanation(String sentence, @Nullable CodedReason coded) {
   }
 
   static CodedReason ofCancelled(String sentence) {
-    return sentence.equals(RunEventContext.CANCELLED)
+    return sentence.equals(PlainRunReasons.CANCELLED)
         ? CodedReason.of(ReasonCode.CANCELLED)
         : TrialEndReason.parse(sentence)
             .map(TrialEndReason::coded)

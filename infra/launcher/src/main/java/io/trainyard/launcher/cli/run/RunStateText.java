@@ -1,6 +1,7 @@
 package io.trainyard.launcher.cli.run;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.launcher.cli.text.Style;
 import java.util.Set;
@@ -8,11 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats the state of a run with its reason. */
 public final class RunStateText {
-  /**
-   * Reasons that only repeat the state. Compared as text, because stream events have no reason
-   * code.
-   */
-  private static final Set<String> REDUNDANT = Set.of("has succeeded", "was cancelled");
+  /** Reasons that only repeat the state. */
+  private static final Set<String> REDUNDANT =
+      Set.of(PlainRunReasons.SUCCEEDED, PlainRunReasons.CANCELLED);
 
   private RunStateText() {}
 

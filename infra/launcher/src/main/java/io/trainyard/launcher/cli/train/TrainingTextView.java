@@ -6,6 +6,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Prints the events of a run as lines for people. */
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
-  private static final String BARE_QUEUE_REASON = "waits for a free worker";
   private static final int INDENT = 2;
 
   private final TerminalOutput commandOutput;
@@ -67,7 +67,7 @@ final class TrainingTextView implements TrainingView {
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
                 parent == null ? "" : ", " + ParentRunText.of(parent)));
-    state(run.state(), hasFreeWorker(run) ? BARE_QUEUE_REASON : run.reason(), 0);
+    state(run.state(), hasFreeWorker(run) ? PlainRunReasons.QUEUED : run.reason(), 0);
   }
 
   @Override
@@ -117,7 +117,7 @@ final class TrainingTextView implements TrainingView {
     // The live stream repeats the submission, with a reason that has no details.
     boolean hasNews =
         state == RunState.QUEUED
-            && !reason.equals(BARE_QUEUE_REASON)
+            && !reason.equals(PlainRunReasons.QUEUED)
             && !reason.equals(shownReason);
     boolean shownBefore = state == shown && number == attempt && !hasNews;
     shown = state;
