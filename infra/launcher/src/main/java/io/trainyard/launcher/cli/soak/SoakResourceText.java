@@ -33,7 +33,7 @@ record SoakResourceText(SoakReport report) {
             ">MINUTES",
             ">MB EARLY",
             ">MB LATE",
-            ">LATE CHANGE",
+            ">MB LATE CHANGE",
             ">FILES EARLY",
             ">FILES LATE");
     for (ResourceUse use : report.processes()) {
@@ -62,7 +62,7 @@ record SoakResourceText(SoakReport report) {
   }
 
   private static Table sizes(String title, List<StoredSize> sizes) {
-    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">LATE CHANGE", ">MB MAX");
+    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">MB LATE CHANGE", ">MB MAX");
     for (StoredSize size : sizes) {
       table.row(
           size.name(),
