@@ -8,7 +8,7 @@ import java.util.Map;
  * How Cassandra compacts {@code blob_parts}. Most bytes in it are checkpoints that are deleted
  * within minutes, and they leave the disk only when their file is merged with that of the
  * tombstone. By default only files of similar size are merged, so the table grows to three times
- * its content first. With these options, all files below 1 GiB count as similar.
+ * its content first. With this option, all files below 1 GiB count as similar.
  */
 final class BlobCompaction {
   static final String TABLE = "blob_parts";

@@ -119,7 +119,7 @@ final class CassandraSchema {
                   .formatted(KEYSPACE, BlobCompaction.TABLE, BlobCompaction.OPTION)));
       log.info("The compaction of blob_parts was changed, so that space is freed sooner");
     } catch (DriverException e) {
-      log.warn("The compaction of blob_parts was not changed; the next start tries again", e);
+      log.warn("The compaction of blob_parts may be unchanged; the next start checks it again", e);
     }
   }
 
@@ -172,7 +172,7 @@ final class CassandraSchema {
     return Optional.ofNullable(session.execute(question).one()).map(row -> row.getUuid(0));
   }
 
-  private static String createTable(String table, String columns) {
+  static String createTable(String table, String columns) {
     UUID id = UUID.nameUUIDFromBytes((KEYSPACE + "." + table).getBytes(StandardCharsets.UTF_8));
     String options =
         switch (table) {

@@ -82,6 +82,9 @@ class CassandraNodeLossIT {
     BlobRecord before = store.put(BlobKind.MODEL, noise(1), Map.of());
     assertThat(before.underReplicated()).isFalse();
 
+    // The master that starts below has to upgrade the table without the second node.
+    BlobPartsOptions.set(session, BlobPartsOptions.CASSANDRA_DEFAULT);
+
     pair.killSecond();
     try {
       assertThatReadsAndWritesWork(before, 10);
@@ -91,6 +94,7 @@ class CassandraNodeLossIT {
     }
 
     assertThatReplicasAreRestored(10);
+    assertThatBothNodesHaveTheUpgradedCompaction();
   }
 
   @Test
@@ -186,6 +190,19 @@ class CassandraNodeLossIT {
       BlobStore blobs = new BlobStore(another, Clock.systemUTC(), own);
       within(() -> blobs.put(BlobKind.MODEL, noise(99), Map.of()));
     }
+  }
+
+  private void assertThatBothNodesHaveTheUpgradedCompaction() {
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .untilAsserted(
+            () ->
+                assertThat(session.driver().getMetadata().getNodes().values())
+                    .hasSize(2)
+                    .allSatisfy(
+                        node ->
+                            assertThat(BlobPartsOptions.compaction(session, node))
+                                .containsKey("min_sstable_size")));
   }
 
   /** A new process finds the marks, too. */
