@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,29 @@ class ClassArchivesIT {
         .singleElement()
         .asString()
         .contains("shared objects file");
+  }
+
+  /** Java 25 logs an error if it is given the archive of Java 17. */
+  @Test
+  void noInstalledJavaComplainsAboutTheArchiveOfAnother() throws IOException {
+    List<Path> installed;
+    try (Stream<Path> folders = Files.list(Path.of(System.getProperty("java.home")).getParent())) {
+      installed = folders.filter(folder -> Files.exists(folder.resolve("bin/java"))).toList();
+    }
+
+    assertThat(installed)
+        .map(
+            folder ->
+                cluster.shell(
+                    "TRAINYARD_JAVA='%s/bin/java' target/trainyard/bin/trainyard --version"
+                        .formatted(folder)))
+        .filteredOn(result -> !result.err().contains("needs Java 17 or later"))
+        .isNotEmpty()
+        .allSatisfy(
+            result -> {
+              assertThat(result.out()).startsWith("Trainyard ");
+              assertThat(result.err()).doesNotContainIgnoringCase("archive");
+            });
   }
 
   @Test
