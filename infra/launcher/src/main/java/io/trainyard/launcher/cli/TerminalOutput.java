@@ -21,6 +21,7 @@ import java.util.function.IntSupplier;
 public record TerminalOutput(
     Console console, boolean interactive, boolean unicode, Style style, IntSupplier width) {
   private static final String CLEAR_LINE = "\r\u001b[K";
+  private static final int SENTENCE_INDENT = 2;
 
   public static TerminalOutput of(Console console) {
     Map<String, String> environment = console.environment();
@@ -49,6 +50,11 @@ public record TerminalOutput(
     }
   }
 
+  /** Prints a sentence, wrapped to fit the terminal. */
+  public void printSentence(String text) {
+    printWrapped(text, SENTENCE_INDENT);
+  }
+
   /** Prints to the error stream, so that the text does not disturb a pipe. */
   public void notice(String text) {
     console.errorWriter().println(text);
@@ -68,12 +74,24 @@ public record TerminalOutput(
     }
   }
 
+  /** Prints a result, either as JSON or as sentences that are wrapped to fit the terminal. */
+  public void printSentences(boolean json, Object value, List<String> sentences) {
+    if (json) {
+      printJson(value);
+    } else {
+      sentences.forEach(this::printSentence);
+    }
+  }
+
   /**
    * Prints a list as JSON or as a table that fits the terminal; without rows, prints a sentence.
    */
   public void printList(boolean json, Object value, Table table, String empty) {
-    Table fitted = interactive ? fit(table) : table;
-    printResult(json, value, table.isEmpty() ? List.of(empty) : fitted.lines(style));
+    if (table.isEmpty()) {
+      printSentences(json, value, List.of(empty));
+    } else {
+      printResult(json, value, (interactive ? fit(table) : table).lines(style));
+    }
   }
 
   /** The table with its long texts shortened to the width of the terminal, or to 80 columns. */

@@ -85,12 +85,15 @@ public final class DatasetAddCommand extends ClusterCommand {
   private void publish(StagedUpload staged) throws InterruptedException {
     TerminalOutput commandOutput = context.terminal();
     if (!json) {
-      UploadSummaryText.of(staged.preview()).forEach(commandOutput::print);
+      UploadSummaryText.of(staged.preview())
+          .forEach(line -> commandOutput.printWrapped(line, UploadSummaryText.LABEL_WIDTH));
     }
     StoreAnswer stored = UploadPublishCommand.publish(context, staged.id(), yes, json);
-    commandOutput.printResult(json, stored, DatasetText.stored(stored));
+    commandOutput.printSentences(json, stored, DatasetText.stored(stored));
     if (!json) {
-      new NextTrainingText(context.client().datasets()).lines(stored).forEach(commandOutput::print);
+      new NextTrainingText(context.client().datasets())
+          .lines(stored)
+          .forEach(commandOutput::printSentence);
     }
   }
 }

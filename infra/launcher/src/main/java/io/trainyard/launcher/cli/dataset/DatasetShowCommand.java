@@ -69,6 +69,7 @@ public final class DatasetShowCommand extends ClusterCommand {
   private void line(String label, String value) {
     TerminalOutput commandOutput = context.terminal();
     String padded = String.format(Locale.ROOT, "%-9s", label);
-    commandOutput.print(commandOutput.style().dim(padded) + Words.safe(value));
+    commandOutput.printWrapped(
+        commandOutput.style().dim(padded) + Words.safe(value), padded.length());
   }
 }

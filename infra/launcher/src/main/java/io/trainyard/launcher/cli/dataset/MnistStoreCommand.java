@@ -34,7 +34,7 @@ public final class MnistStoreCommand extends ClusterCommand {
     DatasetStoreCall call =
         new DatasetStoreCall(context.client().datasets(), commandOutput::notice);
     StoreAnswer stored = synthetic ? call.syntheticDigits() : call.mnist();
-    commandOutput.printResult(json, stored, DatasetText.stored(stored));
+    commandOutput.printSentences(json, stored, DatasetText.stored(stored));
     return ExitCode.OK;
   }
 }

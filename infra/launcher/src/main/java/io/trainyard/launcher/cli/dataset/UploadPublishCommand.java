@@ -37,7 +37,7 @@ public final class UploadPublishCommand extends ClusterCommand {
   @Override
   public Integer call() throws InterruptedException {
     StoreAnswer stored = publish(context, upload, yes, json);
-    context.terminal().printResult(json, stored, DatasetText.stored(stored));
+    context.terminal().printSentences(json, stored, DatasetText.stored(stored));
     return ExitCode.OK;
   }
 

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 
 /** Describes in a few lines what the master understood of an upload. */
 final class UploadSummaryText {
+  static final int LABEL_WIDTH = 9;
+
   private static final int CLASSES_SHOWN = 20;
   private static final int COLUMNS_SHOWN = 8;
   private static final int VALUES_SHOWN = 3;
@@ -39,7 +41,7 @@ final class UploadSummaryText {
   }
 
   private void add(String label, String text) {
-    lines.add(Words.safe("%-9s".formatted(label) + text));
+    lines.add(Words.safe(("%-" + LABEL_WIDTH + "s").formatted(label) + text));
   }
 
   private String items() {

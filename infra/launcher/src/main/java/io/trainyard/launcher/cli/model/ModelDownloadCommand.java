@@ -56,7 +56,8 @@ public final class ModelDownloadCommand extends ClusterCommand {
             .formatted(view.id(), target, QuantityFormat.bytes(view.bytes()));
     context
         .terminal()
-        .printResult(json, Map.of("modelId", view.id(), "file", target.toString()), List.of(text));
+        .printSentences(
+            json, Map.of("modelId", view.id(), "file", target.toString()), List.of(text));
     return ExitCode.OK;
   }
 

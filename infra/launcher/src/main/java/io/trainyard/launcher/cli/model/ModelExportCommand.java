@@ -83,7 +83,7 @@ public final class ModelExportCommand extends ClusterCommand {
             .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));
     context
         .terminal()
-        .printResult(
+        .printSentences(
             json,
             Map.of(
                 "modelId",

@@ -49,7 +49,7 @@ public final class ModelLabelCommand extends ClusterCommand {
     ModelView found = ModelLookup.find(client, model);
     ModelView labelled = client.models().label(found.runId(), label);
     String text = "The model of run " + labelled.runId() + " now has the label " + label + ".";
-    context.terminal().printResult(json, labelled, List.of(text));
+    context.terminal().printSentences(json, labelled, List.of(text));
     return ExitCode.OK;
   }
 }

@@ -32,7 +32,7 @@ public final class ModelUnlabelCommand extends ClusterCommand {
     ModelView bearer = ModelLookup.labelled(client, label);
     ModelView without = client.models().unlabel(bearer.runId(), label);
     String text = "The model of run " + without.runId() + " no longer has the label " + label + ".";
-    context.terminal().printResult(json, without, List.of(text));
+    context.terminal().printSentences(json, without, List.of(text));
     return ExitCode.OK;
   }
 }

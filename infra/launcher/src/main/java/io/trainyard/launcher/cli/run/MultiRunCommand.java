@@ -36,7 +36,7 @@ abstract class MultiRunCommand extends JsonLinesCommand {
         context.terminal(),
         id -> {
           RunView run = send(client.runs(), id);
-          context.terminal().printResult(json, run, List.of(describe(run)));
+          context.terminal().printSentences(json, run, List.of(describe(run)));
         });
   }
 }

@@ -164,7 +164,7 @@ final class RunDetailsPrinter {
   private void result(RunResult result) {
     Double validation = result.validationAccuracy();
     RunResultText text = new RunResultText(result);
-    line("accuracy", text.accuracy());
+    line("result", text.accuracy());
     if (validation != null) {
       line("validation", QuantityFormat.percent(validation) + " after the " + modelEpoch(result));
     }

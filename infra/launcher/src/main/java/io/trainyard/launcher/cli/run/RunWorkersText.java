@@ -47,7 +47,7 @@ public final class RunWorkersText {
             .map(speed -> speed.worker() + " " + QuantityFormat.rate(speed.imagesPerSecond()))
             .collect(Collectors.joining(", "));
     int missing = workers.count() - workers.speeds().size();
-    return "%d (%s%s); %s of the time goes into exchanging"
+    return "%d (%s%s); %s of the time goes into exchanging weights"
         .formatted(
             workers.count(),
             speeds,

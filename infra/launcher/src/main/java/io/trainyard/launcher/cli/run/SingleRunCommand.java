@@ -40,7 +40,7 @@ abstract class SingleRunCommand extends ClusterCommand {
     check();
     RunsClient runs = context.client().runs();
     RunView changed = send(runs, RunLookup.find(context.client(), run));
-    context.terminal().printResult(json, changed, List.of(describe(changed)));
+    context.terminal().printSentences(json, changed, List.of(describe(changed)));
     return ExitCode.OK;
   }
 

@@ -31,7 +31,7 @@ abstract class SearchControlCommand extends ClusterCommand {
                 now.searchId(),
                 context.terminal().style().state(now.state()),
                 Words.safe(now.reason()));
-    context.terminal().printResult(json, now, List.of(text));
+    context.terminal().printSentences(json, now, List.of(text));
     return ExitCode.OK;
   }
 }

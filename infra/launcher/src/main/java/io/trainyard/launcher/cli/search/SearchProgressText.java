@@ -35,14 +35,14 @@ final class SearchProgressText implements SearchProgressView {
 
   @Override
   public void submitted(SearchView search) {
-    output.print(
+    output.printSentence(
         "Search %s: %s on %s, %s"
             .formatted(
                 output.style().bold(search.searchId()),
                 search.model(),
                 Words.safe(datasetName.apply(search.dataset())),
                 SearchDetailsText.plan(search)));
-    output.print("Varies " + SearchDetailsText.space(search));
+    output.printSentence("Varies " + SearchDetailsText.space(search));
   }
 
   @Override
@@ -83,7 +83,7 @@ final class SearchProgressText implements SearchProgressView {
       int width = output.width().getAsInt();
       output.redraw(ProgressBar.line(trials + " ", share, details, width, output.unicode()));
     } else if (now.endedTrials() > endedTrials) {
-      output.print(trials + ", " + String.join(", ", details));
+      output.printSentence(trials + ", " + String.join(", ", details));
     }
     endedTrials = now.endedTrials();
   }
@@ -108,7 +108,7 @@ final class SearchProgressText implements SearchProgressView {
       int shown = Math.min(SHOWN_TRIALS, trials.size());
       TrialTable.lines(trials.subList(0, shown), output).forEach(output::print);
       if (shown < trials.size()) {
-        output.print(
+        output.printSentence(
             "These are the best %s of %s trials; `trainyard search show %s` lists all."
                 .formatted(shown, trials.size(), search.searchId()));
       }
@@ -118,6 +118,6 @@ final class SearchProgressText implements SearchProgressView {
 
   private void line(String text) {
     output.redraw("");
-    output.print(text);
+    output.printSentence(text);
   }
 }

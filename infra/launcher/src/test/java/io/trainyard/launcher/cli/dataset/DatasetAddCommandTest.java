@@ -96,6 +96,20 @@ class DatasetAddCommandTest {
   }
 
   @Test
+  void wrapsLongLinesInATerminalButNotTheCommandsInThem() throws IOException {
+    answers(good());
+    cluster.on("/api/v1/datasets/d1", photos());
+
+    assertThat(cluster.runInTerminal(80, "dataset", "add", "" + table)).as(cluster.err()).isZero();
+
+    assertThat(cluster.out().replace("\u001b[K", "").lines())
+        .allMatch(line -> line.length() <= 80)
+        .endsWith(
+            "For a small set of photos, also try",
+            "  `--shift 0.1 --rotation 10 --zoom 0.1 --mirror true`.");
+  }
+
+  @Test
   void suggestsAugmentationForFewPhotos() throws IOException {
     answers(good());
     cluster.on("/api/v1/datasets/d1", photos());
