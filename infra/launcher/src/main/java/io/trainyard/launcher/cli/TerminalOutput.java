@@ -43,11 +43,12 @@ public record TerminalOutput(
    * @param indent the width of its label
    */
   public void printWrapped(String text, int indent) {
-    if (interactive) {
-      new LineWrapper(width.getAsInt(), indent).wrap(text).forEach(this::print);
-    } else {
-      print(text);
-    }
+    wrap(text, indent).forEach(this::print);
+  }
+
+  /** The lines that {@link #printWrapped} prints. */
+  public List<String> wrap(String text, int indent) {
+    return interactive ? new LineWrapper(width.getAsInt(), indent).wrap(text) : List.of(text);
   }
 
   /** Prints a sentence, wrapped to fit the terminal. */

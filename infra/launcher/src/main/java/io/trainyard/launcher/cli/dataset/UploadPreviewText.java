@@ -22,7 +22,8 @@ final class UploadPreviewText {
     UploadPreview preview = upload.preview();
     List<String> lines = new ArrayList<>();
     lines.add(Words.safe("upload   " + upload.id() + ", \"" + upload.name() + "\""));
-    lines.addAll(UploadSummaryText.of(preview));
+    UploadSummaryText.of(preview)
+        .forEach(line -> lines.addAll(output.wrap(line, UploadSummaryText.LABEL_WIDTH)));
     if (!preview.tableColumns().isEmpty()) {
       lines.add("");
       lines.addAll(output.fit(table(preview.tableColumns())).lines(output.style()));
@@ -36,7 +37,7 @@ final class UploadPreviewText {
           .forEach(lines::add);
     }
     lines.add("");
-    lines.add(next(upload, clock));
+    lines.addAll(output.wrap(next(upload, clock), 0));
     return lines;
   }
 

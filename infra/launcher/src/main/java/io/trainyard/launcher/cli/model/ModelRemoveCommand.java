@@ -37,7 +37,7 @@ public final class ModelRemoveCommand implements Callable<Integer> {
     var client = context.client();
     String id = ModelLookup.find(client, model).id();
     client.models().remove(id);
-    context.terminal().print("Model " + id + " was removed.");
+    context.terminal().printSentence("Model " + id + " was removed.");
     return ExitCode.OK;
   }
 }

@@ -40,7 +40,8 @@ abstract class SingleRunCommand extends ClusterCommand {
     check();
     RunsClient runs = context.client().runs();
     RunView changed = send(runs, RunLookup.find(context.client(), run));
-    context.terminal().printSentences(json, changed, List.of(describe(changed)));
+    // Not wrapped, because the text can be a note with its own line breaks.
+    context.terminal().printResult(json, changed, List.of(describe(changed)));
     return ExitCode.OK;
   }
 

@@ -60,7 +60,7 @@ final class SearchProgressText implements SearchProgressView {
 
   private static String resumption(SearchView now) {
     return now.state() == SearchState.PAUSED
-        ? "; to continue: trainyard search resume " + now.searchId()
+        ? "; to continue: `trainyard search resume " + now.searchId() + "`"
         : "";
   }
 
@@ -83,7 +83,7 @@ final class SearchProgressText implements SearchProgressView {
       int width = output.width().getAsInt();
       output.redraw(ProgressBar.line(trials + " ", share, details, width, output.unicode()));
     } else if (now.endedTrials() > endedTrials) {
-      output.printSentence(trials + ", " + String.join(", ", details));
+      output.print(trials + ", " + String.join(", ", details));
     }
     endedTrials = now.endedTrials();
   }

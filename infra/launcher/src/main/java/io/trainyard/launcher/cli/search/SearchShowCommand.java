@@ -48,8 +48,9 @@ public final class SearchShowCommand extends ClusterCommand {
     TimeFormat timeFormat = new TimeFormat(context.clock());
     line("search", view.searchId());
     line("name", view.name());
-    output.print(
-        label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()));
+    output.printWrapped(
+        label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()),
+        LABEL_WIDTH);
     line("model", view.model().name());
     line(
         "dataset",

@@ -130,7 +130,7 @@ final class TrainingTextView implements TrainingView {
 
   private static String more(RunChange change) {
     return change.state() == RunState.PAUSED
-        ? "; to continue: trainyard resume " + change.runId()
+        ? "; to continue: `trainyard resume " + change.runId() + "`"
         : RestartedAttemptText.of(change);
   }
 

@@ -135,6 +135,15 @@ class RunCommandsTest {
   }
 
   @Test
+  void keepsTheLinesOfANoteInANarrowTerminal() {
+    answering("/api/v1/runs/r-2");
+
+    assertThat(cluster.runInTerminal(8, "note", "r-2")).isZero();
+
+    assertThat(cluster.lines()).containsExactly("first line", "second?[2J");
+  }
+
+  @Test
   void showsReplacesAndRemovesANote() {
     answering("/api/v1/runs/r-2");
 

@@ -58,8 +58,8 @@ class SearchCommandTest {
         .containsSubsequence(
             "Search 5d1c9a72e8f04b36: CNN on flowers, asha, 3 trials of up to 9 epochs",
             "Varies learning rate 0.0001..0.01; dropout 0,0.2,0.5",
-            "PAUSED: is paused until somebody resumes it; to continue: trainyard search resume"
-                + " 5d1c9a72e8f04b36",
+            "PAUSED: is paused until somebody resumes it; to continue: `trainyard search resume"
+                + " 5d1c9a72e8f04b36`",
             "Trial 1 is the best so far: 84.10 % after epoch 4, with learning rate 0.00318;"
                 + " dropout 0.5",
             "FINISHED: all 3 trials have ended",

@@ -58,7 +58,7 @@ class DerivedRunCommandsTest {
         .containsSubsequence(
             "RUNNING: runs on worker-1",
             "PAUSING: is being paused",
-            "PAUSED: is paused until somebody resumes it; to continue: trainyard resume r-2",
+            "PAUSED: is paused until somebody resumes it; to continue: `trainyard resume r-2`",
             "QUEUED: waits for a free worker (attempt 1: was killed)",
             "RUNNING: runs on worker-2 (attempt 2, from iteration 1,430)",
             "Run r-2 SUCCEEDED: test accuracy 98.71 % on 10,000 test items, loss 0.0391");
