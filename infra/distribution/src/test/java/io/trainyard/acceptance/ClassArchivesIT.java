@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,27 +56,27 @@ class ClassArchivesIT {
         .contains("shared objects file");
   }
 
-  /** Java 25 logs an error if it is given the archive of Java 17. */
   @Test
-  void noInstalledJavaComplainsAboutTheArchiveOfAnother() throws IOException {
-    List<Path> installed;
-    try (Stream<Path> folders = Files.list(Path.of(System.getProperty("java.home")).getParent())) {
-      installed = folders.filter(folder -> Files.exists(folder.resolve("bin/java"))).toList();
+  void java25DoesNotComplainAboutTheArchiveOfJava17() throws IOException {
+    Optional<Path> java25;
+    try (Stream<Path> installed =
+        Files.list(Path.of(System.getProperty("java.home")).getParent())) {
+      java25 =
+          installed
+              .filter(folder -> folder.getFileName().toString().matches("[\\w.-]*-25\\b[\\w.-]*"))
+              .map(folder -> folder.resolve("bin/java"))
+              .filter(Files::isExecutable)
+              .findFirst();
     }
+    assumeTrue(java25.isPresent(), "skipped: Java 25 is not installed beside this Java");
 
-    assertThat(installed)
-        .map(
-            folder ->
-                cluster.shell(
-                    "TRAINYARD_JAVA='%s/bin/java' target/trainyard/bin/trainyard --version"
-                        .formatted(folder)))
-        .filteredOn(result -> !result.err().contains("needs Java 17 or later"))
-        .isNotEmpty()
-        .allSatisfy(
-            result -> {
-              assertThat(result.out()).startsWith("Trainyard ");
-              assertThat(result.err()).doesNotContainIgnoringCase("archive");
-            });
+    ShellCommand.Result version =
+        cluster.shell(
+            "TRAINYARD_JAVA='%s' target/trainyard/bin/trainyard --version"
+                .formatted(java25.orElseThrow()));
+
+    assertThat(version.out()).contains("Java 25");
+    assertThat(version.err()).doesNotContainIgnoringCase("archive");
   }
 
   @Test

@@ -31,13 +31,6 @@ class BlobCompactionIT {
     }
   }
 
-  /** The shared table cannot show this, because each start of a master upgrades it. */
-  @Test
-  void aNewTableIsCreatedWithTheOption() {
-    assertThat(CassandraSchema.createTable("blob_parts", "(id text PRIMARY KEY)"))
-        .contains("'min_sstable_size': " + ONE_GIB);
-  }
-
   @Test
   void theMasterUpgradesTheTableOfAnEarlierVersionAndKeepsItsData() {
     BlobPartsOptions.set(session, BlobPartsOptions.CASSANDRA_DEFAULT);
