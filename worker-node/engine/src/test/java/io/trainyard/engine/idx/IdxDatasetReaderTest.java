@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,15 +79,42 @@ class IdxDatasetReaderTest {
   }
 
   @Test
+  void readsAllLettersOfEmnistWithTheirTestSet() throws IOException {
+    IdxFilePaths files =
+        new IdxFilePaths(
+            gzipped("train-images.gz", IdxFileBytes.images(52, 28, 28)),
+            gzipped("train-labels.gz", letters(52)),
+            gzipped("test-images.gz", IdxFileBytes.images(26, 28, 28)),
+            gzipped("test-labels.gz", letters(26)),
+            "emnist-letters-train-images-idx3-ubyte.gz");
+
+    try (ParsedDataset dataset =
+        IdxDatasetReader.read(files, folder, new StagingLimits(1 << 20, () -> {}), HoldOut.NONE)) {
+      assertThat(dataset.training().items()).isEqualTo(52);
+      assertThat(dataset.testItems()).isEqualTo(26);
+      assertThat(dataset.balance().names()).hasSize(26).startsWith("A", "B").endsWith("Z");
+      assertThat(dataset.warnings()).isEmpty();
+    }
+  }
+
+  private Path gzipped(String name, byte[] bytes) throws IOException {
+    return IdxFileBytes.write(folder, name, IdxFileBytes.gzip(bytes));
+  }
+
+  private static byte[] letters(int count) {
+    return IdxFileBytes.labels(IntStream.range(0, count).map(i -> 1 + i % 26).toArray());
+  }
+
+  @Test
   void readsTheClassesOfQmnist() throws IOException {
     int[] numbers = new int[12 * 8];
     for (int i = 0; i < 12; i++) {
-      numbers[i * 8] = i % 3;
+      numbers[i * 8] = i % 10;
       numbers[i * 8 + 1] = 4000;
     }
     ByteBuffer bytes = ByteBuffer.allocate(numbers.length * 4);
     bytes.asIntBuffer().put(numbers);
-    Path images = Files.write(folder.resolve("images"), IdxFileBytes.images(12, 2, 2));
+    Path images = Files.write(folder.resolve("images"), IdxFileBytes.images(12, 28, 28));
     Path labels =
         Files.write(
             folder.resolve("labels"),
@@ -98,8 +126,9 @@ class IdxDatasetReaderTest {
             folder,
             new StagingLimits(1 << 20, () -> {}),
             HoldOut.NONE)) {
-      assertThat(dataset.training().classes()).isEqualTo(3);
-      assertThat(dataset.training().label(5)).isEqualTo(2);
+      assertThat(dataset.training().classes()).isEqualTo(10);
+      assertThat(dataset.training().label(11)).isEqualTo(1);
+      assertThat(dataset.preparation()).isNull();
     }
   }
 }
