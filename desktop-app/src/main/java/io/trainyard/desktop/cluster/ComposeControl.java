@@ -7,7 +7,10 @@ import io.trainyard.launcher.compose.ComposeFolder;
 import io.trainyard.launcher.home.TrainyardHome;
 import io.trainyard.launcher.local.LauncherException;
 import io.trainyard.launcher.local.install.CurrentJava;
+import io.trainyard.launcher.local.install.Installation;
+import io.trainyard.launcher.local.install.Installation.Program;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +60,7 @@ public final class ComposeControl {
                 CurrentJava.path().toString(),
                 "-XX:+UseSerialGC",
                 "-cp",
-                System.getProperty("java.class.path"),
+                Installation.find().jars(Program.LAUNCHER) + File.separator + "*",
                 "io.trainyard.launcher.Main",
                 "up",
                 "--compose")

@@ -14,7 +14,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
-import io.trainyard.launcher.cli.ChosenCluster;
+import io.trainyard.launcher.home.ClusterKind;
 import io.trainyard.launcher.home.TrainyardHome;
 import java.io.IOException;
 import java.time.Clock;
@@ -63,7 +63,7 @@ record ApplicationSession(
     DesktopSettingsStore preferences =
         DesktopSettingsStore.open(home.folder().resolve(FILE), tasks);
     ComposeControl compose = new ComposeControl(home, environment);
-    choose(environment.getOrDefault(ChosenCluster.VARIABLE, ""), preferences, compose);
+    choose(environment.getOrDefault(ClusterKind.VARIABLE, ""), preferences, compose);
     Translations texts = new Translations(language(preferences.get()));
     ActiveClusterFinder discovery = new ActiveClusterFinder(home, texts.get("shell.thisComputer"));
     PollingClusterConnection connection =
@@ -86,9 +86,9 @@ record ApplicationSession(
   /** Selects the cluster that the command line names; otherwise the last one stays selected. */
   private static void choose(
       String cluster, DesktopSettingsStore preferences, ComposeControl compose) {
-    if (cluster.equalsIgnoreCase(ChosenCluster.Kind.BOX.name())) {
+    if (cluster.equalsIgnoreCase(ClusterKind.BOX.name())) {
       preferences.change(now -> now.withCluster(null));
-    } else if (cluster.equalsIgnoreCase(ChosenCluster.Kind.COMPOSE.name())) {
+    } else if (cluster.equalsIgnoreCase(ClusterKind.COMPOSE.name())) {
       compose
           .lastStarted()
           .ifPresent(docker -> preferences.change(now -> now.withClusterInUse(docker)));

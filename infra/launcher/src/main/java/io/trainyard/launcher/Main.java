@@ -16,8 +16,8 @@ import io.trainyard.launcher.cli.TerminalOutput;
 import io.trainyard.launcher.cli.UnshareCommand;
 import io.trainyard.launcher.cli.UpCommand;
 import io.trainyard.launcher.cli.doctor.DoctorCommand;
-import io.trainyard.launcher.cli.soak.SoakCommand;
 import io.trainyard.launcher.cli.worker.WorkerCommand;
+import io.trainyard.launcher.home.ClusterKind;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class Main implements Callable<Integer> {
           "The cluster to use: box (the local cluster, the default) or compose (the cluster in Docker"
               + " containers). Write it before the command: `trainyard --cluster compose runs`. The"
               + " environment variable TRAINYARD_CLUSTER does the same.")
-  void choose(ChosenCluster.Kind kind) {
+  void choose(ClusterKind kind) {
     cluster.choose(kind);
   }
 
@@ -107,7 +107,6 @@ public final class Main implements Callable<Integer> {
     root.addSubcommand(new UnshareCommand(console));
     root.addSubcommand(new DoctorCommand(console, cluster));
     root.addSubcommand(new RehearseStartupCommand(console));
-    root.addSubcommand(new SoakCommand(console));
     root.setOut(console.writer()).setErr(console.errorWriter());
     CommandContext context =
         new CommandContext(

@@ -2,6 +2,7 @@ package io.trainyard.launcher.cli;
 
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.launcher.cli.compose.ComposeClusterAccess;
+import io.trainyard.launcher.home.ClusterKind;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -13,48 +14,41 @@ import org.jspecify.annotations.Nullable;
  * the local cluster. For one thread.
  */
 public final class ChosenCluster implements ClusterAccess {
-  public static final String VARIABLE = "TRAINYARD_CLUSTER";
-
   private final Console console;
-  private @Nullable Kind selected;
-
-  /** The clusters that this program can start; BOX is the local cluster. */
-  public enum Kind {
-    BOX,
-    COMPOSE
-  }
+  private @Nullable ClusterKind selected;
 
   public ChosenCluster(Console console) {
     this.console = console;
   }
 
-  private static Kind parse(String name) {
+  private static ClusterKind parse(String name) {
     if (name.isBlank()) {
-      return Kind.BOX;
+      return ClusterKind.BOX;
     }
     try {
-      return Kind.valueOf(name.strip().toUpperCase(Locale.ROOT));
+      return ClusterKind.valueOf(name.strip().toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new UsageException(VARIABLE + " must be box or compose, not " + name + ".", e);
+      throw new UsageException(
+          ClusterKind.VARIABLE + " must be box or compose, not " + name + ".", e);
     }
   }
 
   /** The local cluster, whatever the environment says. */
   static ChosenCluster localCluster(Console console) {
     ChosenCluster local = new ChosenCluster(console);
-    local.choose(Kind.BOX);
+    local.choose(ClusterKind.BOX);
     return local;
   }
 
   /** Overrides the environment from now on. */
-  public void choose(Kind chosen) {
+  public void choose(ClusterKind chosen) {
     selected = chosen;
   }
 
   /** Passes the choice of the command line on to a child process with this environment. */
   void exportTo(Map<String, String> environment) {
     if (selected != null) {
-      environment.put(VARIABLE, selected.name().toLowerCase(Locale.ROOT));
+      environment.put(ClusterKind.VARIABLE, selected.name().toLowerCase(Locale.ROOT));
     }
   }
 
@@ -64,9 +58,11 @@ public final class ChosenCluster implements ClusterAccess {
    * @throws UsageException if TRAINYARD_CLUSTER has an unknown value
    */
   public boolean isCompose() {
-    Kind kind =
-        selected == null ? parse(console.environment().getOrDefault(VARIABLE, "")) : selected;
-    return kind == Kind.COMPOSE;
+    ClusterKind kind =
+        selected == null
+            ? parse(console.environment().getOrDefault(ClusterKind.VARIABLE, ""))
+            : selected;
+    return kind == ClusterKind.COMPOSE;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.trainyard.launcher.cli;
 
-import io.trainyard.launcher.cli.bench.BenchCommand;
 import io.trainyard.launcher.cli.compare.CompareCommand;
 import io.trainyard.launcher.cli.dataset.DatasetCommand;
 import io.trainyard.launcher.cli.model.ModelCommand;
@@ -25,6 +24,7 @@ import io.trainyard.launcher.cli.train.RetryCommand;
 import io.trainyard.launcher.cli.train.TrainCommand;
 import io.trainyard.launcher.cli.transfer.ExportCommand;
 import io.trainyard.launcher.cli.transfer.ImportCommand;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 
 /** The commands that use a cluster over its REST API. */
@@ -33,10 +33,9 @@ public final class ClientCommands {
 
   /** Adds the commands in the order in which the help lists them. */
   public static CommandLine addTo(CommandLine program, CommandContext context) {
-    return program
+    program
         .addSubcommand(TrainCommand.with(context))
         .addSubcommand("search", SearchCommand.with(context))
-        .addSubcommand(new BenchCommand(context))
         .addSubcommand(new AuditCommand(context))
         .addSubcommand(new RunListCommand(context))
         .addSubcommand(new RunShowCommand(context))
@@ -62,6 +61,10 @@ public final class ClientCommands {
         .addSubcommand(new ImportCommand(context))
         .addSubcommand(new TokenCommand(context))
         .addSubcommand(new CompletionCommand(context));
+    for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
+      provider.commands(context).forEach(program::addSubcommand);
+    }
+    return program;
   }
 
   /** Lets a command take {@code -5} and {@code -draft} as arguments instead of options. */

@@ -10,6 +10,7 @@ import io.trainyard.launcher.cli.text.Table;
 import io.trainyard.launcher.local.install.ClassPath;
 import io.trainyard.launcher.local.install.CurrentJava;
 import io.trainyard.launcher.local.install.Installation;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +72,14 @@ record ChartBenchReport(
   static ChartBenchReport measure(Installation installation, int seconds)
       throws InterruptedException {
     ClassPath classPath = installation.classPath(Installation.Program.DESKTOP);
+    // The command line's class path has the benchmark; both are relative to the same folder.
+    String both =
+        classPath.text()
+            + File.pathSeparator
+            + installation.classPath(Installation.Program.LAUNCHER).text();
     List<String> command = new ArrayList<>(List.of(CurrentJava.path().toString()));
     command.addAll(JVM);
-    command.addAll(List.of("-cp", classPath.text(), MAIN, Integer.toString(seconds)));
+    command.addAll(List.of("-cp", both, MAIN, Integer.toString(seconds)));
     try {
       Process process =
           new ProcessBuilder(command)

@@ -1,6 +1,6 @@
 package io.trainyard.launcher.cli.doctor;
 
-import io.trainyard.launcher.cli.text.QuantityFormat;
+import io.trainyard.launcher.local.ByteSize;
 import java.nio.file.Path;
 
 /** Checks the free disk space: a cluster stores no new data when its disk is nearly full. */
@@ -20,7 +20,7 @@ final class DiskSpaceCheck {
   }
 
   static DoctorFinding judge(long free, Path folder) {
-    String found = QuantityFormat.bytes(free) + " free in " + folder;
+    String found = ByteSize.text(free) + " free in " + folder;
     String remedy = "du -sh " + ShellQuoting.quoted(folder) + "/*";
     if (free < MIN_FREE) {
       return DoctorFinding.fails(

@@ -3,7 +3,7 @@ package io.trainyard.launcher.cli.doctor;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.trainyard.launcher.cli.text.QuantityFormat;
+import io.trainyard.launcher.local.ByteSize;
 import io.trainyard.launcher.local.control.LocalClusterStatus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,12 +48,11 @@ record MemoryCheck(long total, long available) {
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster) {
     if (cluster.isPresent()) {
-      String used = QuantityFormat.bytes(cluster.get().totalMemory());
+      String used = ByteSize.text(cluster.get().totalMemory());
       return DoctorFinding.ok(
-          NAME, "The running local cluster uses " + used + " of " + QuantityFormat.bytes(total));
+          NAME, "The running local cluster uses " + used + " of " + ByteSize.text(total));
     }
-    String found =
-        QuantityFormat.bytes(available) + " of " + QuantityFormat.bytes(total) + " available";
+    String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
     if (total < SMALL_CLUSTER) {
       return DoctorFinding.fails(
           NAME,
@@ -64,14 +63,14 @@ record MemoryCheck(long total, long available) {
       return DoctorFinding.warning(
           NAME,
           "%s, but a cluster with one worker needs %s; close other programs"
-              .formatted(found, QuantityFormat.bytes(SMALL_CLUSTER)),
+              .formatted(found, ByteSize.text(SMALL_CLUSTER)),
           "ps -A -o rss,comm | sort -rn | head");
     }
     if (available < DEFAULT_CLUSTER) {
       return DoctorFinding.warning(
           NAME,
           "%s, but the default cluster needs %s; start it with one worker"
-              .formatted(found, QuantityFormat.bytes(DEFAULT_CLUSTER)),
+              .formatted(found, ByteSize.text(DEFAULT_CLUSTER)),
           "trainyard up --workers 1");
     }
     return DoctorFinding.ok(

@@ -1,27 +1,16 @@
 package io.trainyard.launcher.cli.text;
 
+import io.trainyard.launcher.local.ByteSize;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Formats numbers with their units, independently of the locale. */
 public final class QuantityFormat {
-  private static final String[] UNITS = {"kB", "MB", "GB", "TB", "PB", "EB"};
-
   private QuantityFormat() {}
 
-  /** With decimal units and about three significant figures: {@code 54.9 MB}. */
   public static String bytes(long bytes) {
-    if (bytes < 1000) {
-      return bytes + " B";
-    }
-    double value = bytes;
-    int unit = -1;
-    while (value >= 999.5 && unit < UNITS.length - 1) {
-      value /= 1000;
-      unit++;
-    }
-    return String.format(Locale.ROOT, value < 99.95 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
+    return ByteSize.text(bytes);
   }
 
   /** With thousands separators: {@code 1,234}. */
