@@ -20,11 +20,13 @@
     <module>infra/services/redis</module>
     <module>worker-node/contract</module>
     <module>worker-node/client</module>
-    <module>infra/launcher</module>
+    <module>infra/local-cluster</module>
     <module>worker-node/simd</module>
     <module>worker-node/engine</module>
     <module>worker-node/node</module>
     <module>desktop-app</module>
+    <module>infra/cli</module>
+    <module>infra/tools</module>
     <module>infra/distribution</module>
   </modules>
 
@@ -311,7 +313,7 @@
       <!-- Trains with PyTorch, for the comparison of docs/performance.md. No package contains it. -->
       <id>peer</id>
       <modules>
-        <module>infra/peer</module>
+        <module>infra/pytorch-benchmark</module>
       </modules>
     </profile>
     <profile>

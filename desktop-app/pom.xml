@@ -42,7 +42,7 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
-      <artifactId>launcher</artifactId>
+      <artifactId>local-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -79,10 +79,6 @@
     <dependency>
       <groupId>org.jfree</groupId>
       <artifactId>org.jfree.chart.fx</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -82,7 +82,17 @@
       </dependency>
       <dependency>
         <groupId>io.trainyard</groupId>
-        <artifactId>launcher</artifactId>
+        <artifactId>local-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,7 +36,7 @@
   <dependencies>
     <dependency>
       <groupId>io.trainyard</groupId>
-      <artifactId>launcher</artifactId>
+      <artifactId>tools</artifactId>
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
@@ -90,21 +90,33 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>lib/launcher</id>
+            <id>lib/cli</id>
             <phase>package</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <outputDirectory>${trainyard.home}/lib/launcher</outputDirectory>
+              <outputDirectory>${trainyard.home}/lib/cli</outputDirectory>
               <resources>
                 <resource>
-                  <directory>../../infra/launcher/target/lib</directory>
+                  <directory>../../infra/cli/target/lib</directory>
                 </resource>
                 <resource>
-                  <directory>../../infra/launcher/target</directory>
+                  <directory>../../infra/cli/target</directory>
                   <includes>
-                    <include>launcher-${project.version}.jar</include>
+                    <include>cli-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../infra/tools/target</directory>
+                  <includes>
+                    <include>tools-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../infra/local-cluster/target</directory>
+                  <includes>
+                    <include>local-cluster-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>
@@ -180,9 +192,9 @@
                   </includes>
                 </resource>
                 <resource>
-                  <directory>../../infra/launcher/target</directory>
+                  <directory>../../infra/local-cluster/target</directory>
                   <includes>
-                    <include>launcher-${project.version}.jar</include>
+                    <include>local-cluster-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>
@@ -332,8 +344,8 @@
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
-                <argument>${trainyard.home}/lib/launcher/*</argument>
-                <argument>io.trainyard.launcher.Main</argument>
+                <argument>${trainyard.home}/lib/cli/*</argument>
+                <argument>io.trainyard.cli.Main</argument>
                 <argument>rehearse</argument>
                 <argument>--command-archive=${trainyard.home}/lib/archive/command.jsa</argument>
                 <argument>--window</argument>

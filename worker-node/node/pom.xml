@@ -90,7 +90,7 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
-      <artifactId>launcher</artifactId>
+      <artifactId>local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,5 +11,5 @@ if errorlevel 1 (
   echo Trainyard needs Java 17 or later: install a JDK 17 and set JAVA_HOME to it. 1>&2
   exit /b 1
 )
-"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Djdk.console=java.base -cp "%TY_HOME%\lib\launcher\*" io.trainyard.launcher.Main %*
+"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Djdk.console=java.base -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main %*
 exit /b %errorlevel%

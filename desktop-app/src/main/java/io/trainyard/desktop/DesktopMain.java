@@ -3,7 +3,7 @@ package io.trainyard.desktop;
 import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
-import io.trainyard.launcher.cli.doctor.WindowLibraries;
+import io.trainyard.localcluster.doctor.WindowLibraries;
 import java.nio.file.Path;
 import java.util.logging.Logger;
 import javafx.application.Application;

@@ -22,7 +22,7 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
   /** The modules that have their own class path. */
   private static final List<String> MODULES =
       List.of(
-          "infra/launcher",
+          "infra/cli",
           "desktop-app",
           "worker-node/node",
           "infra/services/kafka",

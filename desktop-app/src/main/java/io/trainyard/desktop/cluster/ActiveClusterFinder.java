@@ -1,9 +1,9 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.desktop.home.DesktopSettings;
-import io.trainyard.launcher.home.ClusterFile;
-import io.trainyard.launcher.home.TrainyardHome;
-import io.trainyard.launcher.local.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.ClusterFile;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.desktop.home.SavedCluster;
-import io.trainyard.launcher.home.TrainyardHome;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.trainyard.desktop.cluster;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
 import io.trainyard.desktop.home.SavedCluster;
-import io.trainyard.launcher.compose.ComposeFolder;
-import io.trainyard.launcher.home.TrainyardHome;
-import io.trainyard.launcher.local.LauncherException;
-import io.trainyard.launcher.local.install.CurrentJava;
-import io.trainyard.launcher.local.install.Installation;
-import io.trainyard.launcher.local.install.Installation.Program;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.compose.ComposeFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.CurrentJava;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.Installation.Program;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class ComposeControl {
    * containers.
    *
    * @param onLine receives each line of Compose's output on this thread
-   * @throws LauncherException with the last lines if the start failed
+   * @throws LocalClusterException with the last lines if the start failed
    */
   public SavedCluster start(Consumer<String> onLine) throws IOException, InterruptedException {
     Process up =
@@ -60,8 +60,8 @@ public final class ComposeControl {
                 CurrentJava.path().toString(),
                 "-XX:+UseSerialGC",
                 "-cp",
-                Installation.find().jars(Program.LAUNCHER) + File.separator + "*",
-                "io.trainyard.launcher.Main",
+                Installation.find().jars(Program.CLI) + File.separator + "*",
+                "io.trainyard.cli.Main",
                 "up",
                 "--compose")
             .redirectErrorStream(true)
@@ -77,7 +77,7 @@ public final class ComposeControl {
       }
     }
     if (up.waitFor() != 0) {
-      throw new LauncherException(failureReason(lines));
+      throw new LocalClusterException(failureReason(lines));
     }
     return savedCluster(ComposeFolder.find(environment, home.composeSecrets()));
   }
@@ -87,7 +87,7 @@ public final class ComposeControl {
     try {
       ComposeFolder folder = ComposeFolder.find(environment, home.composeSecrets());
       return folder.wasStarted() ? Optional.of(savedCluster(folder)) : Optional.empty();
-    } catch (LauncherException e) {
+    } catch (LocalClusterException e) {
       LOG.atWarn().setCause(e).log("The cluster in containers could not be found");
       return Optional.empty();
     }

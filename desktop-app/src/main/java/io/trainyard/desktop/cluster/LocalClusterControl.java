@@ -1,18 +1,18 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.desktop.task.TaskProgressReporter;
-import io.trainyard.launcher.home.TrainyardHome;
-import io.trainyard.launcher.local.LauncherException;
-import io.trainyard.launcher.local.Topology;
-import io.trainyard.launcher.local.control.LocalClusterShutdown;
-import io.trainyard.launcher.local.control.LocalClusterStatus;
-import io.trainyard.launcher.local.control.StatusWatch;
-import io.trainyard.launcher.local.control.SupervisorClient;
-import io.trainyard.launcher.local.control.SupervisorLauncher;
-import io.trainyard.launcher.local.control.SupervisorOptions;
-import io.trainyard.launcher.local.port.RequestedPorts;
-import io.trainyard.launcher.local.supervise.LocalClusterPhase;
-import io.trainyard.launcher.local.supervise.ServiceStatus;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.StatusWatch;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorLauncher;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class LocalClusterControl {
    * cluster.
    *
    * @param onStatus receives each status on this thread
-   * @throws LauncherException with a sentence for users if the start failed
+   * @throws LocalClusterException with a sentence for users if the start failed
    */
   public LocalClusterStatus start(
       boolean full, TaskProgressReporter progress, Consumer<LocalClusterStatus> onStatus)
@@ -77,7 +77,7 @@ public final class LocalClusterControl {
               .next(POLL_INTERVAL)
               .orElseThrow(
                   () ->
-                      new LauncherException(
+                      new LocalClusterException(
                           "The supervisor stopped before the cluster was ready; see "
                               + home.supervisorLog()
                               + "."));
@@ -94,7 +94,7 @@ public final class LocalClusterControl {
       if (now.phase() == LocalClusterPhase.FAILED) {
         new LocalClusterShutdown(supervisor()).requestShutdown();
         String lines = String.join("\n", now.excerpt());
-        throw new LauncherException(now.failure() + (lines.isBlank() ? "" : "\n" + lines));
+        throw new LocalClusterException(now.failure() + (lines.isBlank() ? "" : "\n" + lines));
       }
     }
     throw new InterruptedException();

@@ -3,7 +3,7 @@ package io.trainyard.desktop.text;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.launcher.local.LauncherException;
+import io.trainyard.localcluster.LocalClusterException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Locale;
@@ -24,7 +24,7 @@ public record FailureMessage(String happened, String means, String details) {
           happened(texts, known.problem()), meaning(texts, known.code()), trace(failure));
     }
     String sentence = String.valueOf(failure.getMessage());
-    if (failure instanceof LauncherException) {
+    if (failure instanceof LocalClusterException) {
       return new FailureMessage(firstLine(sentence), texts.get("failure.box"), trace(failure));
     }
     return new FailureMessage(

@@ -8,7 +8,7 @@ import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
-import io.trainyard.launcher.home.TrainyardHome;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.nio.file.Path;
 import java.util.Map;
 import javafx.scene.control.Button;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.trainyard.launcher.home.TrainyardHome;
-import io.trainyard.launcher.local.control.SupervisorClient;
-import io.trainyard.launcher.local.supervise.ServiceStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package io.trainyard.acceptance;
 
-import io.trainyard.launcher.home.TrainyardHome;
-import io.trainyard.launcher.local.control.LocalClusterStatus;
-import io.trainyard.launcher.local.control.StatusWatch;
-import io.trainyard.launcher.local.control.SupervisorClient;
-import io.trainyard.launcher.local.supervise.ServiceStatus;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.StatusWatch;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -41,7 +41,7 @@ class WindowStartIT {
 
   @Test
   void theCommandDoesNotReadAllCommandsFirst() throws IOException {
-    assertThat(classesLoadedWith("io.trainyard.launcher.Main "))
+    assertThat(classesLoadedWith("io.trainyard.cli.Main "))
         .filteredOn(line -> line.startsWith("picocli.CommandLine$Interpreter "))
         .isEmpty();
   }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.launcher.local.ServiceLogin;
+import io.trainyard.localcluster.ServiceLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

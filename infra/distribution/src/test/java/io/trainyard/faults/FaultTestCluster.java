@@ -17,7 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.launcher.local.ServiceLogin;
+import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.CassandraLogin;
 import io.trainyard.node.store.CassandraSession;

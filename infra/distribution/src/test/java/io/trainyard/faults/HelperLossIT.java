@@ -17,7 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.WorkerCountChange;
-import io.trainyard.launcher.home.TrainyardHome;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

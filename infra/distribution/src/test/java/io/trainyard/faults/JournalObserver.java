@@ -3,7 +3,7 @@ package io.trainyard.faults;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.launcher.local.ServiceLogin;
+import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.KafkaJournal;
 import io.trainyard.node.run.EventVerdict;

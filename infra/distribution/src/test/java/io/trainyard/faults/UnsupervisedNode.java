@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.launcher.local.port.PortAvailability;
+import io.trainyard.localcluster.port.PortAvailability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

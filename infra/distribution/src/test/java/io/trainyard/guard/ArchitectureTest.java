@@ -99,10 +99,14 @@ class ArchitectureTest {
               "org.jspecify..");
 
   @ArchTest
-  static final ArchRule launcherAndClientDoNotUseTheNode =
+  static final ArchRule clientsDoNotUseTheNode =
       noClasses()
           .that()
-          .resideInAnyPackage("io.trainyard.launcher..", "io.trainyard.client..")
+          .resideInAnyPackage(
+              "io.trainyard.cli..",
+              "io.trainyard.localcluster..",
+              "io.trainyard.tools..",
+              "io.trainyard.client..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.trainyard.node..", "io.trainyard.engine..");
@@ -136,7 +140,7 @@ class ArchitectureTest {
   static final ArchRule onlyTheDesktopUsesJavaFx =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.trainyard.desktop..")
+          .resideOutsideOfPackages("io.trainyard.desktop..", "io.trainyard.tools.window..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("javafx..");

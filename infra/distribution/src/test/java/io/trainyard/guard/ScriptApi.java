@@ -2,9 +2,9 @@ package io.trainyard.guard;
 
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.Main;
 import io.trainyard.contract.api.Route;
-import io.trainyard.launcher.Main;
-import io.trainyard.launcher.cli.Console;
 import io.trainyard.node.config.NodeConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -85,7 +85,11 @@ final class ScriptApi {
   /** The variables that the command reads; no list in the code has all of them. */
   private void addVariables(Path root) throws IOException {
     for (String folder :
-        List.of("infra/launcher/src/main/java", "infra/distribution/src/main/bin")) {
+        List.of(
+            "infra/cli/src/main/java",
+            "infra/local-cluster/src/main/java",
+            "infra/tools/src/main/java",
+            "infra/distribution/src/main/bin")) {
       try (Stream<Path> files = Files.walk(root.resolve(folder))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           VARIABLE

@@ -16,7 +16,7 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import io.trainyard.launcher.local.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.launcher.home.TrainyardHome;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.Theme;
-import io.trainyard.launcher.home.TrainyardHome;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.util.Locale;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;

@@ -1,7 +1,7 @@
 package io.trainyard.node.messaging;
 
-import io.trainyard.launcher.local.ServicesForTests;
-import io.trainyard.launcher.local.Topology;
+import io.trainyard.localcluster.ServicesForTests;
+import io.trainyard.localcluster.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

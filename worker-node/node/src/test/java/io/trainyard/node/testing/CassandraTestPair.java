@@ -1,9 +1,9 @@
 package io.trainyard.node.testing;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.trainyard.launcher.local.ServiceLogin;
-import io.trainyard.launcher.local.ServicesForTests;
-import io.trainyard.launcher.local.Topology;
+import io.trainyard.localcluster.ServiceLogin;
+import io.trainyard.localcluster.ServicesForTests;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.node.store.CassandraLogin;
 import io.trainyard.node.store.CassandraSession;
 import io.trainyard.node.store.CassandraSettings;

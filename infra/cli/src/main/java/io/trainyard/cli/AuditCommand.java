@@ -1,0 +1,40 @@
+package io.trainyard.cli;
+
+import io.trainyard.contract.cluster.AuditReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard audit}: checks the invariants of the running cluster. */
+@Command(
+    name = "audit",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Check the stored data of the running cluster.",
+      "The audit compares the state of all runs with their recorded history, and verifies every"
+          + " checkpoint and model. The exit code is 1 if it finds a violation."
+    })
+public final class AuditCommand extends ClusterCommand {
+  private static final String TEN = "10";
+
+  @Option(
+      names = "--waiting",
+      paramLabel = "MINUTES",
+      defaultValue = TEN,
+      description =
+          "Also list runs that have waited for more than this many minutes (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int minutes;
+
+  public AuditCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    AuditReport report = context.client().cluster().audit(minutes);
+    TerminalOutput commandOutput = context.terminal();
+    commandOutput.printResult(json, report, new AuditText(report).lines(commandOutput.style()));
+    return report.ok() ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+}

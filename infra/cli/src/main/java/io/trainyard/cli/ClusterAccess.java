@@ -1,0 +1,24 @@
+package io.trainyard.cli;
+
+import io.trainyard.client.TrainyardClient;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/** Access to the cluster that the commands use. Blocking; failures are TrainyardExceptions. */
+public interface ClusterAccess {
+
+  /** A client of the cluster, which is started first if necessary; prints to this console. */
+  TrainyardClient ensureUp(Console progress);
+
+  /** A client of the cluster; its calls fail if the cluster does not run. */
+  TrainyardClient client();
+
+  /** Memory of the local cluster's processes in bytes; empty if there is no local cluster. */
+  OptionalLong memoryBytes();
+
+  /** The bearer token of the REST API. */
+  String token();
+
+  /** The file with the authorization header, for {@code curl -H @file}. */
+  Path headerFile();
+}

@@ -1,0 +1,70 @@
+package io.trainyard.cli;
+
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * The environment variables and the standard streams of a command.
+ *
+ * @param input answers to questions
+ * @param isTerminal whether a user sits at the terminal; if not, no question is asked and no line
+ *     is redrawn
+ */
+public record Console(
+    Map<String, String> environment,
+    PrintWriter writer,
+    PrintWriter errorWriter,
+    BufferedReader input,
+    boolean isTerminal) {
+  @SuppressWarnings("SystemConsoleNull") // Java 17 only: null if a stream is redirected.
+  public static Console ofThisProcess() {
+    Charset charset =
+        System.console() == null ? StandardCharsets.UTF_8 : System.console().charset();
+    return new Console(
+        System.getenv(),
+        new PrintWriter(System.out, true, charset),
+        new PrintWriter(System.err, true, charset),
+        new BufferedReader(new InputStreamReader(System.in, charset)),
+        System.console() != null);
+  }
+
+  /**
+   * The Trainyard folder that the environment names, or the one in it for the cluster of another
+   * computer that this one has joined. It is created if it does not exist.
+   */
+  public TrainyardHome home() {
+    return ownHome().active();
+  }
+
+  /** The Trainyard folder that the environment names. */
+  public TrainyardHome ownHome() {
+    return TrainyardHome.open(environment);
+  }
+
+  public void print(String line) {
+    writer.println(line);
+  }
+
+  /** Shows text that the next line replaces; prints nothing unless this is a terminal. */
+  void showTransient(String text) {
+    if (isTerminal) {
+      writer.print("\r\u001b[K" + text);
+      writer.flush();
+    }
+  }
+
+  /** Whether the user answers {@code y} or {@code yes}. */
+  boolean confirm(String question) throws IOException {
+    writer.print(question + " [y/N] ");
+    writer.flush();
+    String answer = input.readLine();
+    return answer != null
+        && (answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes"));
+  }
+}

@@ -1,0 +1,102 @@
+package io.trainyard.cli;
+
+import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.localcluster.LocalCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard down}: stops the cluster; its data stays. */
+@Command(
+    name = "down",
+    description = "Stop the cluster. Its data stays for the next `trainyard up`.",
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard down", "  trainyard down --purge --yes"},
+    mixinStandardHelpOptions = true)
+public final class DownCommand implements Callable<Integer> {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(names = "--purge", description = "Also delete all datasets, runs and models.")
+  private boolean purge;
+
+  @Option(names = "--yes", description = "With --purge, do not ask for confirmation.")
+  private boolean yes;
+
+  @Option(names = "--compose", description = "The same as `trainyard --cluster compose down`.")
+  private boolean compose;
+
+  public DownCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  /** Stops the local cluster, whatever the environment says. */
+  public static DownCommand forLocalCluster(Console console) {
+    return new DownCommand(console, ChosenCluster.localCluster(console));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (compose || cluster.isCompose()) {
+      return stopContainers();
+    }
+    TrainyardHome home = console.home();
+    if (purge && Files.exists(home.joinedClusterFile())) {
+      throw new LocalClusterException(
+          "This computer has joined the cluster of another one, whose data only that computer can"
+              + " delete. To leave the cluster, type `trainyard leave`.");
+    }
+    LocalClusterDataPurge data = LocalClusterDataPurge.of(home);
+    if (purge && !yes && !confirmPurge(data.describe())) {
+      return ExitCode.USAGE;
+    }
+    stop(home);
+    if (purge) {
+      data.deleteAll();
+      console.print("The data of the local cluster was deleted.");
+    }
+    return ExitCode.OK;
+  }
+
+  private int stopContainers() throws Exception {
+    if (purge && !yes && !confirmPurge("all data of the cluster in containers")) {
+      return ExitCode.USAGE;
+    }
+    new ComposeCluster(console).down(purge);
+    return ExitCode.OK;
+  }
+
+  private boolean confirmPurge(String what) throws IOException {
+    if (!console.isTerminal()) {
+      console
+          .errorWriter()
+          .println("--purge deletes data; add --yes to confirm it without a terminal.");
+      return false;
+    }
+    return console.confirm("Permanently delete " + what + "?");
+  }
+
+  private void stop(TrainyardHome home) throws Exception {
+    LocalClusterShutdown end = new LocalClusterShutdown(new SupervisorClient(home));
+    if (!end.isNeeded()) {
+      int leftovers = LocalCluster.cleanUp(home);
+      console.print(
+          leftovers == 0
+              ? "The local cluster is not running."
+              : "Stopped processes that a crashed local cluster had left: " + leftovers + ".");
+      return;
+    }
+    console.print("Stopping the local cluster ...");
+    end.shutDown();
+    LocalCluster.cleanUp(home);
+    console.print("The local cluster has stopped; its data stays in " + home.folder() + ".");
+  }
+}

@@ -1,0 +1,145 @@
+package io.trainyard.cli;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.sharing.ComputerName;
+import io.trainyard.localcluster.sharing.GatewayAddress;
+import io.trainyard.localcluster.sharing.GatewayClient;
+import io.trainyard.localcluster.sharing.JoinToken;
+import io.trainyard.localcluster.sharing.JoinedCluster;
+import io.trainyard.localcluster.sharing.JoinedHome;
+import io.trainyard.localcluster.sharing.Membership;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard join}: starts workers here for the cluster of another computer. */
+@Command(
+    name = "join",
+    description = {
+      "Add the workers of this computer to the cluster of another one.",
+      "Type `trainyard up --share` on the other computer: it prints the address and the token. Then"
+          + " all commands and the control center on this computer use that cluster, until you type"
+          + " `trainyard leave`.",
+      "If the address of the other computer has changed, type `trainyard join ADDRESS` without a token."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard join 192.168.1.20:7443 TOKEN --workers 4",
+    mixinStandardHelpOptions = true)
+public final class JoinCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "ADDRESS",
+      description = "The address of the other computer, with its port unless that is 7443.")
+  private String address = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "TOKEN",
+      description =
+          "The token; - reads it from standard input, so that other users of this computer cannot see"
+              + " it.")
+  private List<String> token = List.of();
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "The number of workers on this computer (default: 2).")
+  private int workers = Topology.standard().workers();
+
+  @Option(
+      names = "--name",
+      description = "The name of this computer in the cluster (default: its host name).")
+  private @Nullable String name;
+
+  public JoinCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    GatewayAddress gateway = GatewayAddress.parse(address);
+    TrainyardHome own = console.ownHome();
+    JoinedHome joined = new JoinedHome(own);
+    if (workers < 1) {
+      throw new UsageException("--workers must be at least 1.");
+    }
+    if (joined.exists()) {
+      return move(joined, gateway);
+    }
+    if (token.isEmpty()) {
+      throw new UsageException(
+          "The token is missing; copy the whole line that `trainyard up --share` printed.");
+    }
+    if (new SupervisorClient(own).status().isPresent()) {
+      throw new LocalClusterException(
+          "A local cluster is running; stop it with `trainyard down` before you join another one.");
+    }
+    joined.checkSpace();
+    JoinToken parsed = JoinToken.parse(typedToken());
+    Membership membership =
+        gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
+    joined.create(
+        new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
+    return start();
+  }
+
+  /** Updates the address of the cluster that this computer has already joined. */
+  private Integer move(JoinedHome joined, GatewayAddress gateway)
+      throws IOException, InterruptedException {
+    LocalClusterFolder folder = joined.folder();
+    JoinedCluster now = JoinedCluster.read(folder.joinedClusterFile());
+    if (!token.isEmpty() || now.address().equals(gateway.text())) {
+      throw new LocalClusterException(
+          "This computer has already joined the cluster at "
+              + now.address()
+              + "; `trainyard up` starts its workers, and `trainyard leave` leaves it.");
+    }
+    var unused =
+        gateway.call(
+            now.fingerprint(), (GatewayClient client) -> client.ping(now.membership().secret()));
+    now.at(gateway.host(), gateway.port()).write(folder.joinedClusterFile());
+    return start();
+  }
+
+  private Integer start() throws IOException, InterruptedException {
+    TrainyardHome home = console.home();
+    SupervisorClient supervisorClient = new SupervisorClient(home);
+    SupervisorOptions wanted =
+        SupervisorOptions.of(
+            home,
+            Topology.joined(workers),
+            RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", "")));
+    LocalClusterStatus ready =
+        new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
+    new LocalClusterStatusPrinter(console).print(ready, false);
+    return ExitCode.OK;
+  }
+
+  private String typedToken() throws IOException {
+    String typed = String.join("", token);
+    if (!typed.equals("-")) {
+      return typed;
+    }
+    String line = console.input().readLine();
+    return line == null ? "" : line;
+  }
+
+  private String name() {
+    return name == null ? ComputerName.ofThisComputer(console.environment()) : name;
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.cli;
+
+import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Deletes the data of the local cluster. It only touches folders with the marker file that the
+ * cluster writes.
+ *
+ * @param folders of all topologies, and those that were moved aside
+ */
+record LocalClusterDataPurge(List<Path> folders) {
+  LocalClusterDataPurge {
+    folders = List.copyOf(folders);
+  }
+
+  static LocalClusterDataPurge of(TrainyardHome home) throws IOException {
+    List<Path> folders = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(home.folder(), "box-*")) {
+      for (Path folder : found) {
+        if (Files.exists(folder.resolve(LocalClusterFolder.FINGERPRINT_FILE))) {
+          folders.add(folder);
+        }
+      }
+    }
+    return new LocalClusterDataPurge(folders);
+  }
+
+  /** The folders and their size. */
+  String describe() throws IOException {
+    long bytes = 0;
+    for (Path folder : folders) {
+      bytes += FileTree.size(folder);
+    }
+    return folders.isEmpty()
+        ? "nothing"
+        : folders.stream().map(Path::toString).collect(Collectors.joining(", "))
+            + " ("
+            + LocalClusterStatusPrinter.memoryText(bytes)
+            + ")";
+  }
+
+  void deleteAll() throws IOException {
+    for (Path folder : folders) {
+      FileTree.delete(folder);
+    }
+  }
+}

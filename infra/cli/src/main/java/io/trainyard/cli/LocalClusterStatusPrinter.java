@@ -1,0 +1,72 @@
+package io.trainyard.cli;
+
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import java.util.Locale;
+
+/** Prints the status of the local cluster and of its services. */
+final class LocalClusterStatusPrinter {
+  private static final double GIGABYTE = 1e9;
+
+  private final Console console;
+
+  LocalClusterStatusPrinter(Console console) {
+    this.console = console;
+  }
+
+  /**
+   * @param found whether the cluster ran before this command
+   */
+  void print(LocalClusterStatus status, boolean found) {
+    String state = found ? "running" : "ready";
+    String memory = memoryText(status.totalMemory());
+    console.print(
+        status.topology().equals(Topology.joined(0).name())
+            ? "The workers for the other computer's cluster are %s: %s of memory."
+                .formatted(state, memory)
+            : "The %s local cluster is %s: %s, %s of memory."
+                .formatted(status.topology(), state, copiesText(status), memory));
+    if (status.movedAside() != null && !found) {
+      console.print(
+          "Data of an incompatible configuration was moved to " + status.movedAside() + ".");
+    }
+    printServices(status);
+  }
+
+  void printServices(LocalClusterStatus status) {
+    for (ServiceStatus service : status.services()) {
+      console.print(
+          String.format(
+                  Locale.ROOT,
+                  "  %-12s %-10s %-8s %-30s %8s %s",
+                  service.name(),
+                  service.state(),
+                  service.pid() == null ? "-" : "pid " + service.pid(),
+                  service.address(),
+                  memoryText(status.memory().getOrDefault(service.name(), 0L)),
+                  detail(service))
+              .stripTrailing());
+    }
+  }
+
+  static String memoryText(long bytes) {
+    if (bytes == 0) {
+      return "-";
+    }
+    return bytes < GIGABYTE
+        ? String.format(Locale.ROOT, "%.0f MB", bytes / 1e6)
+        : String.format(Locale.ROOT, "%.1f GB", bytes / GIGABYTE);
+  }
+
+  private static String copiesText(LocalClusterStatus status) {
+    return status.copies() == 1 ? "one copy of the data" : status.copies() + " copies of the data";
+  }
+
+  private static String detail(ServiceStatus service) {
+    if (service.why() != null) {
+      return service.why();
+    }
+    return service.restarts() == 0 ? "" : "restarts: " + service.restarts();
+  }
+}

@@ -1,0 +1,124 @@
+package io.trainyard.cli;
+
+import io.trainyard.cli.doctor.DoctorCommand;
+import io.trainyard.cli.worker.WorkerCommand;
+import io.trainyard.localcluster.home.ClusterKind;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The {@code trainyard} command line. */
+@Command(
+    name = "trainyard",
+    description = "Train deep-learning models on a cluster of workers.",
+    mixinStandardHelpOptions = true,
+    versionProvider = Main.Version.class,
+    synopsisSubcommandLabel = "[COMMAND]",
+    footer = {
+      "",
+      "Without a command, Trainyard opens the control center, or prints this help if there is no"
+          + " display.",
+      "Data is in ~/.trainyard; the environment variable TRAINYARD_HOME sets another folder.",
+      "",
+      "Example:",
+      "  trainyard train cnn"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:The command succeeded.",
+      "1:The command failed.",
+      "2:The command was used incorrectly.",
+      "130:The command was interrupted with Ctrl+C."
+    })
+public final class Main implements Callable<Integer> {
+  @SuppressWarnings("NullAway.Init") // Set by picocli before anything runs.
+  @Spec
+  private CommandSpec spec;
+
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  private Main(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "box|compose",
+      description =
+          "The cluster to use: box (the local cluster, the default) or compose (the cluster in Docker"
+              + " containers). Write it before the command: `trainyard --cluster compose runs`. The"
+              + " environment variable TRAINYARD_CLUSTER does the same.")
+  void choose(ClusterKind kind) {
+    cluster.choose(kind);
+  }
+
+  public static void main(String[] args) {
+    Console console = Console.ofThisProcess();
+    boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
+    System.exit(
+        windowOnly && DesktopCommand.canOpen(console)
+            ? openWindow(console)
+            : commandLine(console).execute(args));
+  }
+
+  /** Leaves out picocli, which needs half a second to read the annotations of all commands. */
+  private static int openWindow(Console console) {
+    ChosenCluster cluster = new ChosenCluster(console);
+    try {
+      return new DesktopCommand(console, cluster).call();
+    } catch (Exception e) {
+      return new CommandFailureHandler(console, cluster).report(e);
+    }
+  }
+
+  /** All commands, connected to this console. */
+  public static CommandLine commandLine(Console console) {
+    ChosenCluster cluster = new ChosenCluster(console);
+    CommandLine root = new CommandLine(new Main(console, cluster));
+    root.addSubcommand(new DesktopCommand(console, cluster));
+    root.addSubcommand(new UpCommand(console, cluster));
+    root.addSubcommand(new DownCommand(console, cluster));
+    root.addSubcommand(new StatusCommand(console, cluster));
+    root.addSubcommand(new JoinCommand(console));
+    root.addSubcommand(new LeaveCommand(console));
+    root.addSubcommand(new UnshareCommand(console));
+    root.addSubcommand(new DoctorCommand(console, cluster));
+    root.addSubcommand(new RehearseStartupCommand(console));
+    root.setOut(console.writer()).setErr(console.errorWriter());
+    CommandContext context =
+        new CommandContext(
+            TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
+    ClientCommands.addTo(root, context);
+    root.addSubcommand("worker", WorkerCommand.with(console, cluster, context));
+    CommandFailureHandler commandFailureHandler = new CommandFailureHandler(console, cluster);
+    root.setExecutionExceptionHandler(commandFailureHandler)
+        .setParameterExceptionHandler(commandFailureHandler);
+    root.setCaseInsensitiveEnumValuesAllowed(true);
+    return root;
+  }
+
+  /** Opens the control center, or prints the help if there is no display. */
+  @Override
+  public Integer call() throws Exception {
+    if (DesktopCommand.canOpen(console)) {
+      return new DesktopCommand(console, cluster).call();
+    }
+    spec.commandLine().usage(spec.commandLine().getOut());
+    return 0;
+  }
+
+  static final class Version implements CommandLine.IVersionProvider {
+    @Override
+    public String[] getVersion() {
+      return new String[] {ProgramVersion.ofThisProcess().text(), ProgramVersion.platform()};
+    }
+  }
+}

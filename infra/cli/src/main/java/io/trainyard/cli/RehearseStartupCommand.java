@@ -1,0 +1,164 @@
+package io.trainyard.cli;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.ClassDataSharing;
+import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.MathsLibraryFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code trainyard rehearse}: starts and stops a temporary local cluster once, to create the class
+ * archives and unpack the maths library that make every later start faster. The build calls it.
+ */
+@Command(
+    name = "rehearse",
+    hidden = true,
+    description = "Start and stop a temporary cluster once to make later starts faster.",
+    mixinStandardHelpOptions = true)
+public final class RehearseStartupCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Option(names = "--window", description = "Also open the control center, without a display.")
+  private boolean window;
+
+  @Option(names = "--force", description = "Rehearse even if the class archives are up to date.")
+  private boolean force;
+
+  @Option(
+      names = "--command-archive",
+      paramLabel = "FILE",
+      description = "Also create the class archive of the command line.")
+  private @Nullable Path commandArchive;
+
+  public RehearseStartupCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    Installation installation = Installation.find();
+    Set<JvmKind> jvmKinds = window ? EnumSet.allOf(JvmKind.class) : JvmKind.OF_LOCAL_CLUSTER;
+    boolean upToDate =
+        !force
+            && ClassDataSharing.isPackagedIn(installation, jvmKinds)
+            && MathsLibraryFolder.isPackagedIn(installation);
+    if (commandArchive != null) {
+      CommandArchive archive = new CommandArchive(commandArchive);
+      if (!upToDate || !archive.fits()) {
+        return archive.rehearseAndWrite(window);
+      }
+    }
+    if (upToDate) {
+      console.print("The class archives are up to date.");
+      return ExitCode.OK;
+    }
+    rehearse(installation, jvmKinds);
+    return ExitCode.OK;
+  }
+
+  private void rehearse(Installation installation, Set<JvmKind> jvmKinds)
+      throws IOException, InterruptedException {
+    Path stage = prepareHome(installation);
+    boolean windowFailed;
+    try {
+      windowFailed = startAndStop(stage) != ExitCode.OK;
+      TrainyardHome home = TrainyardHome.open(stage);
+      ClassDataSharing.moveIntoInstallation(installation, home.classArchives());
+      MathsLibraryFolder.moveIntoInstallation(installation, home.mathsLibrary());
+    } finally {
+      FileTree.delete(stage);
+    }
+    if (windowFailed) {
+      throw new LocalClusterException(
+          "The control center did not open in the rehearsal, so it may start more slowly.");
+    }
+    if (!ClassDataSharing.isPackagedIn(installation, jvmKinds)) {
+      throw new LocalClusterException(
+          "Some processes were stopped before they could write their class archives: this computer"
+              + " is too busy.");
+    }
+  }
+
+  /** On the disk of the installation, so that the results can be moved instead of copied. */
+  private Path prepareHome(Installation installation) throws IOException {
+    Path archives =
+        installation
+            .archives()
+            .orElseThrow(
+                () ->
+                    new LocalClusterException(
+                        "`trainyard rehearse` needs a packaged installation."));
+    Path stage = archives.resolveSibling("rehearsal");
+    if (Files.exists(stage)) {
+      // An interrupted rehearsal left its cluster running in the background.
+      new CommandLine(DownCommand.forLocalCluster(consoleFor(stage))).execute();
+    }
+    FileTree.delete(stage);
+    return stage;
+  }
+
+  /**
+   * Returns the exit code of the window. A server may lack its libraries, and must still get the
+   * archives of the cluster.
+   */
+  private int startAndStop(Path stage) throws IOException, InterruptedException {
+    CommandLine up = new CommandLine(UpCommand.forLocalCluster(consoleFor(stage)));
+    CommandLine down = new CommandLine(DownCommand.forLocalCluster(consoleFor(stage)));
+    int started = up.execute("--detach", "--workers", "1");
+    if (started == ExitCode.OK) {
+      useCluster(consoleFor(stage));
+    }
+    boolean shows = window && started == ExitCode.OK;
+    int shown =
+        shows
+            ? new DesktopCommand(consoleFor(stage), ChosenCluster.localCluster(console))
+                .createClassArchive()
+            : ExitCode.OK;
+    int ended = down.execute();
+    if (started != ExitCode.OK || ended != ExitCode.OK) {
+      throw new LocalClusterException(
+          "The rehearsal failed; Trainyard works without it, but starts more slowly.");
+    }
+    return shown;
+  }
+
+  /**
+   * Loads the classes of requests and answers, here and in the master. If a command fails, it
+   * prints why, and the archives only lack some classes.
+   */
+  private static void useCluster(Console console) {
+    CommandContext context =
+        new CommandContext(
+            TerminalOutput.of(console), ChosenCluster.localCluster(console), Clock.systemUTC());
+    CommandLine commands = ClientCommands.addTo(new CommandLine(CommandSpec.create()), context);
+    commands.setCaseInsensitiveEnumValuesAllowed(true);
+    commands.execute("runs");
+    commands.execute("dataset", "list");
+  }
+
+  /** A console with its own Trainyard folder and free ports. */
+  private Console consoleFor(Path stage) {
+    Map<String, String> environment = new HashMap<>(console.environment());
+    environment.put("TRAINYARD_HOME", stage.toString());
+    environment.put("TRAINYARD_PORTS", "any");
+    return new Console(
+        environment, console.writer(), console.errorWriter(), console.input(), false);
+  }
+}

@@ -1,0 +1,116 @@
+package io.trainyard.cli;
+
+import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.cli.text.Style;
+import io.trainyard.client.http.OwnPortCheck;
+import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.compose.ComposeContainer;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard status}: shows the services of the cluster. */
+@Command(
+    name = "status",
+    description = {
+      "Show the services of the cluster.",
+      "The exit code is 1 if the cluster is not running."
+    },
+    mixinStandardHelpOptions = true)
+public final class StatusCommand implements Callable<Integer> {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Option(names = "--compose", description = "The same as `trainyard --cluster compose status`.")
+  private boolean compose;
+
+  public StatusCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (compose || cluster.isCompose()) {
+      return containers();
+    }
+    TrainyardHome home = console.home();
+    Optional<LocalClusterStatus> status = new SupervisorClient(home).status();
+    Map<String, String> runs =
+        status.isEmpty()
+            ? Map.of()
+            : new WorkerRunsClient(home.token(), OwnPortCheck.of(home.tokenFile()))
+                .currentRuns(status.get().services());
+    Optional<URI> master = status.flatMap(StatusCommand::master);
+    Optional<Health> health = master.flatMap(MasterHealthClient::fetch);
+    Optional<ComputersView> computers =
+        health.isEmpty() ? Optional.empty() : ComputersView.fetch(master.get(), home);
+    if (json) {
+      console.print(
+          Json.text(
+              ClusterStatusJson.of(status, runs).withHealth(health).withComputers(computers)));
+    } else if (status.isPresent()) {
+      new LocalClusterStatusPrinter(console).print(status.get(), true);
+      runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
+      computers.ifPresent(this::print);
+      print(health);
+    } else {
+      console.print("The local cluster is not running; start it with `trainyard up`.");
+    }
+    return status.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  /** Prints the computers if there are several. */
+  private void print(ComputersView view) {
+    if (view.computers().size() > 1) {
+      view.table().lines(Style.PLAIN).forEach(console::print);
+    }
+  }
+
+  /** The master, or the way to it from a computer that has joined the cluster of another one. */
+  private static Optional<URI> master(LocalClusterStatus status) {
+    Set<String> kinds = Set.of(ServiceKind.MASTER.label(), ServiceKind.TUNNEL.label());
+    return status.services().stream()
+        .filter(service -> kinds.contains(service.kind()) && service.isUp())
+        .findFirst()
+        .map(master -> URI.create(master.address()));
+  }
+
+  /** Prints problems only: a cluster can be DEGRADED although all of its processes run. */
+  private void print(Optional<Health> health) {
+    health.map(MasterHealthClient::describe).ifPresent(lines -> lines.forEach(console::print));
+  }
+
+  private int containers() throws Exception {
+    ComposeCluster containers = new ComposeCluster(console);
+    List<ComposeContainer> found = containers.containers();
+    Optional<Health> health =
+        found.stream().anyMatch(c -> c.service().equals("master") && c.isReady())
+            ? MasterHealthClient.fetch(containers.folder().addresses().get(0))
+            : Optional.empty();
+    if (json) {
+      console.print(Json.text(ClusterStatusJson.of(found).withHealth(health)));
+    } else if (found.isEmpty()) {
+      console.print(
+          "The cluster in containers is not running; start it with `trainyard up --compose`.");
+    } else {
+      containers.print(found);
+      print(health);
+    }
+    return found.isEmpty() ? ExitCode.SOFTWARE : ExitCode.OK;
+  }
+}

@@ -1,0 +1,37 @@
+package io.trainyard.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard token}: prints the access token, or the path of its header file. */
+@Command(
+    name = "token",
+    mixinStandardHelpOptions = true,
+    description = "Print the access token of the REST API.",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard token",
+      "  curl -H @\"$(trainyard token --header)\" http://127.0.0.1:5000/api/v1/runs"
+    })
+public final class TokenCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Option(
+      names = "--header",
+      description =
+          "Print the path of a file that contains the token as an HTTP header, for `curl -H @FILE`.")
+  private boolean header;
+
+  public TokenCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    ClusterAccess cluster = context.cluster();
+    context.terminal().print(header ? cluster.headerFile().toString() : cluster.token());
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,165 @@
+package io.trainyard.cli;
+
+import io.trainyard.cli.compose.ComposeCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.port.RequestedPorts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard up}: starts the cluster unless it runs. */
+@Command(
+    name = "up",
+    description = {
+      "Start the cluster on this computer, unless it is running.",
+      "The command then shows changes in the state of the services. Ctrl+C ends this"
+          + " display; the cluster continues."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard up --workers 4 --detach",
+      "  trainyard up --port master=5010",
+      "  trainyard up --share"
+    },
+    mixinStandardHelpOptions = true)
+public final class UpCommand implements Callable<Integer> {
+  private static final String PORTS = "TRAINYARD_PORTS";
+
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(
+      names = "--full",
+      description =
+          "Local cluster only: start three Kafka brokers and two Cassandra nodes, and store all data"
+              + " twice. This cluster has its own datasets and runs.")
+  private boolean full;
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "The number of workers (default: 2).")
+  private @Nullable Integer workers;
+
+  @Option(names = "--detach", description = "Exit as soon as the cluster is ready.")
+  private boolean detach;
+
+  @Option(
+      names = "--port",
+      paramLabel = "NAME=PORT",
+      description =
+          "Local cluster only: set the port of a service, for example master=5010 or kafka-1=9192."
+              + " You can repeat this option. The command fails if the port is in use. Without this"
+              + " option, a service whose default port is in use takes a free port near it. The"
+              + " environment variable TRAINYARD_PORTS does the same (NAME=PORT,...); \"any\" takes"
+              + " free ports for all services.")
+  private List<String> ports = List.of();
+
+  @Option(
+      names = "--share",
+      description =
+          "Local cluster only: let another computer add its workers to the cluster, and print the"
+              + " command to type there. Each printed command works for one computer, for 24 hours."
+              + " `trainyard unshare` disconnects all other computers.")
+  private boolean share;
+
+  @Option(names = "--services-only", hidden = true, description = "Start no master and no workers.")
+  private boolean servicesOnly;
+
+  @Option(names = "--compose", description = "The same as `trainyard --cluster compose up`.")
+  private boolean compose;
+
+  public UpCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  /** Starts the local cluster, whatever the environment says. */
+  public static UpCommand forLocalCluster(Console console) {
+    return new UpCommand(console, ChosenCluster.localCluster(console));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (compose || cluster.isCompose()) {
+      rejectLocalClusterOptions();
+      new ComposeCluster(console).up(workers);
+      return 0;
+    }
+    TrainyardHome home = console.home();
+    SupervisorClient supervisorClient = new SupervisorClient(home);
+    SupervisorOptions wanted = SupervisorOptions.of(home, topology(), ports());
+    if (wanted.topology().isJoined() && (full || servicesOnly || share)) {
+      throw new UsageException(
+          "This computer has joined the cluster of another one, so it starts only workers. For a"
+              + " cluster of its own, type `trainyard leave` first.");
+    }
+    Optional<LocalClusterStatus> running = supervisorClient.status();
+    boolean found = running.isPresent() && running.get().phase().isAlive();
+    if (found) {
+      rejectOtherTopology(running.get());
+    }
+    LocalClusterStatus ready =
+        new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
+    new LocalClusterStatusPrinter(console).print(ready, found);
+    if (share) {
+      new JoinCommandPrinter(console, supervisorClient).print();
+    }
+    if (!found && !detach) {
+      new RunningClusterPrinter(console, supervisorClient).printUntilClusterEnds(ready);
+    }
+    return 0;
+  }
+
+  private void rejectLocalClusterOptions() {
+    if (full || servicesOnly || share || !ports.isEmpty()) {
+      throw new UsageException(
+          "--full, --port, --share and --services-only work with the local cluster only. Variables such as"
+              + " MASTER_PORT set the ports of the cluster in containers; see docs/compose.md.");
+    }
+  }
+
+  private Topology topology() {
+    Topology chosen = full ? Topology.full() : Topology.standard();
+    if (servicesOnly) {
+      return chosen.withoutNodes();
+    }
+    if (workers == null) {
+      return chosen;
+    }
+    if (workers < 1) {
+      throw new LocalClusterException("--workers must be at least 1.");
+    }
+    return chosen.withWorkers(workers);
+  }
+
+  private RequestedPorts ports() {
+    String named = console.environment().getOrDefault(PORTS, "");
+    return RequestedPorts.parse(named + "," + String.join(",", ports));
+  }
+
+  /** Does not replace a running cluster that has another topology. */
+  private void rejectOtherTopology(LocalClusterStatus running) {
+    if (full && !running.topology().equals(Topology.full().name())) {
+      throw new LocalClusterException(
+          "The "
+              + running.topology()
+              + " local cluster is running. Stop it with `trainyard down` before you start the full"
+              + " one.");
+    }
+    if (workers != null && workers != running.workers()) {
+      throw new LocalClusterException(
+          "The local cluster is running with a different number of workers: "
+              + running.workers()
+              + ". Change it with `trainyard worker`, or stop the cluster with `trainyard down`.");
+    }
+  }
+}

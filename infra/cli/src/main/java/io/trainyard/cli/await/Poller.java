@@ -1,0 +1,55 @@
+package io.trainyard.cli.await;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Polls for values that no event announces. Thread-safe. */
+public final class Poller implements AutoCloseable {
+  private final ScheduledExecutorService executor;
+
+  public Poller(ScheduledExecutorService schedule) {
+    this.executor = schedule;
+  }
+
+  public static Poller onDaemonThread() {
+    return new Poller(
+        Executors.newSingleThreadScheduledExecutor(
+            work -> {
+              Thread thread = new Thread(work, "poller");
+              thread.setDaemon(true);
+              return thread;
+            }));
+  }
+
+  /**
+   * Completes with the first value that the supplier returns, or with its failure. Polls at once
+   * and then with this pause, until the future is done or cancelled.
+   */
+  public <T> CompletableFuture<T> pollUntilPresent(Supplier<Optional<T>> supplier, Duration pause) {
+    CompletableFuture<T> found = new CompletableFuture<>();
+    ScheduledFuture<?> looking =
+        executor.scheduleWithFixedDelay(
+            () -> poll(supplier, found), 0, pause.toNanos(), TimeUnit.NANOSECONDS);
+    var unused = found.whenComplete((thing, failure) -> looking.cancel(false));
+    return found;
+  }
+
+  private static <T> void poll(Supplier<Optional<T>> supplier, CompletableFuture<T> found) {
+    try {
+      supplier.get().ifPresent(found::complete);
+    } catch (RuntimeException e) {
+      found.completeExceptionally(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    executor.shutdownNow();
+  }
+}

@@ -1,0 +1,90 @@
+package io.trainyard.cli.compare;
+
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Style;
+import io.trainyard.cli.text.Table;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.compare.Comparison;
+import io.trainyard.client.compare.Curve;
+import io.trainyard.client.compare.Outcome;
+import io.trainyard.client.compare.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Formats a comparison as a table with a column for each run. */
+record ComparisonText(Comparison comparison, DatasetNames datasets) {
+  private static final String NONE = "-";
+
+  List<String> lines(Style style) {
+    Table table = new Table(titles());
+    row(table, "run", Outcome::runId);
+    row(table, "state", outcome -> outcome.state().name());
+    for (Setting setting : comparison.differing()) {
+      List<String> cells = new ArrayList<>(List.of(setting.word()));
+      setting.values().forEach(value -> cells.add(datasets.replaceIds(value)));
+      table.row(cells.toArray(String[]::new));
+    }
+    if (comparison.outcomes().stream().anyMatch(outcome -> outcome.stoppedAfter() != null)) {
+      row(table, "stopped early", ComparisonText::stop);
+    }
+    curve(table, "train loss", Outcome::trainLoss, QuantityFormat::loss);
+    curve(table, "validation loss", Outcome::validationLoss, QuantityFormat::loss);
+    curve(table, "validation accuracy", Outcome::validationAccuracy, QuantityFormat::percent);
+    row(table, "test accuracy", outcome -> text(outcome.testAccuracy(), QuantityFormat::percent));
+    row(table, "test loss", outcome -> text(outcome.testLoss(), QuantityFormat::loss));
+    row(table, "items/s", outcome -> text(outcome.imagesPerSecond(), ComparisonText::whole));
+    row(table, "time", outcome -> text(outcome.seconds(), QuantityFormat::seconds));
+    List<String> lines = new ArrayList<>(table.lines(style));
+    if (comparison.differing().isEmpty()) {
+      lines.add("");
+      lines.add("The runs have the same settings.");
+    }
+    return lines;
+  }
+
+  private String[] titles() {
+    List<String> titles = new ArrayList<>(List.of(""));
+    for (Outcome outcome : comparison.outcomes()) {
+      String name = outcome.name();
+      titles.add(">" + io.trainyard.contract.codec.Words.printable(name == null ? NONE : name));
+    }
+    return titles.toArray(String[]::new);
+  }
+
+  private void curve(
+      Table table,
+      String name,
+      Function<Outcome, @Nullable Curve> curve,
+      DoubleFunction<String> format) {
+    row(table, name + ", best", o -> text(curve.apply(o), Curve::best, format));
+    row(table, name + ", last", o -> text(curve.apply(o), Curve::last, format));
+    row(table, name + ", min", o -> text(curve.apply(o), Curve::min, format));
+    row(table, name + ", max", o -> text(curve.apply(o), Curve::max, format));
+  }
+
+  private static String text(
+      @Nullable Curve curve, Function<Curve, Double> which, DoubleFunction<String> format) {
+    return curve == null ? NONE : format.apply(which.apply(curve));
+  }
+
+  private static String text(@Nullable Double value, DoubleFunction<String> format) {
+    return value == null ? NONE : format.apply(value);
+  }
+
+  private static String stop(Outcome outcome) {
+    return outcome.stoppedAfter() == null ? NONE : "after epoch " + outcome.stoppedAfter();
+  }
+
+  private static String whole(double number) {
+    return QuantityFormat.count(Math.round(number));
+  }
+
+  private void row(Table table, String name, Function<Outcome, String> cell) {
+    List<String> cells = new ArrayList<>(List.of(name));
+    comparison.outcomes().forEach(outcome -> cells.add(cell.apply(outcome)));
+    table.row(cells.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,155 @@
+package io.trainyard.cli.compose;
+
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.await.FutureWait;
+import io.trainyard.cli.await.Poller;
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.compose.ComposeContainer;
+import io.trainyard.localcluster.compose.ComposeFolder;
+import io.trainyard.localcluster.compose.ComposeTool;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, stops and inspects the cluster in containers. For one thread. */
+public final class ComposeCluster {
+  /** docker-compose.yml names these workers; further workers come from scaling a service. */
+  private static final int NAMED_WORKERS = 2;
+
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final Console console;
+
+  public ComposeCluster(Console console) {
+    this.console = console;
+  }
+
+  /** The compose folder; it exists whether or not the cluster runs. */
+  public ComposeFolder folder() {
+    return ComposeFolder.find(console.environment(), console.home().composeSecrets());
+  }
+
+  /**
+   * Builds missing images and starts the cluster; returns when the workers answer.
+   *
+   * @param workers total number; null for the workers that docker-compose.yml names
+   * @throws LocalClusterException if it could not be started; Docker Compose has printed the reason
+   */
+  public void up(@Nullable Integer workers) throws IOException, InterruptedException {
+    if (workers != null && workers < NAMED_WORKERS) {
+      throw new UsageException("The cluster in containers needs at least two workers.");
+    }
+    List<String> arguments = new ArrayList<>();
+    if (workers != null) {
+      arguments.addAll(List.of("--profile", "more"));
+    }
+    arguments.addAll(List.of("up", "--build", "--detach"));
+    if (workers != null) {
+      arguments.addAll(List.of("--scale", "worker=" + (workers - NAMED_WORKERS)));
+    }
+    tool().run(arguments.toArray(String[]::new));
+    awaitWorkers();
+    print(containers());
+    console.print("Authorization header for curl -H @FILE: " + folder().headerFile());
+    console.print("Grafana user: admin, password file: " + folder().grafanaPasswordFile());
+    console.print(
+        "User of all other services: trainyard, password file: " + folder().servicePasswordFile());
+    console.print("Train a model with `trainyard --cluster compose train cnn`.");
+  }
+
+  /**
+   * Stops the cluster.
+   *
+   * @param purge whether to delete its volumes: datasets, runs, models and monitoring data
+   */
+  public void down(boolean purge) throws IOException, InterruptedException {
+    List<String> arguments =
+        new ArrayList<>(List.of("--profile", "more", "down", "--remove-orphans"));
+    if (purge) {
+      arguments.add("--volumes");
+    }
+    tool().run(arguments.toArray(String[]::new));
+    console.print(
+        purge
+            ? "The cluster in containers has stopped, and its data was deleted."
+            : "The cluster in containers has stopped; its data stays in Docker volumes.");
+  }
+
+  public List<ComposeContainer> containers() throws IOException, InterruptedException {
+    return tool().containers();
+  }
+
+  public void print(List<ComposeContainer> composeContainers) {
+    for (ComposeContainer composeContainer : composeContainers) {
+      console.print(
+          String.format(
+                  "  %-28s %-10s %-18s %s",
+                  composeContainer.name(),
+                  composeContainer.state(),
+                  composeContainer.address(),
+                  composeContainer.detail())
+              .stripTrailing());
+    }
+  }
+
+  /** Whether the master answers. */
+  boolean isUp() {
+    return folder().wasStarted() && answers(folder().addresses().get(0));
+  }
+
+  private ComposeTool tool() {
+    return ComposeTool.in(folder(), console.environment());
+  }
+
+  private void awaitWorkers() throws InterruptedException {
+    console.print("Waiting for the workers ...");
+    List<URI> workers = folder().cluster().workers().stream().map(URI::create).toList();
+    try (Poller poller = Poller.onDaemonThread()) {
+      boolean ready =
+          FutureWait.completesWithin(
+              poller.pollUntilPresent(
+                  () -> Optional.of(workers).filter(all -> all.stream().allMatch(this::isWorker)),
+                  POLL_INTERVAL),
+              START_TIMEOUT);
+      if (!ready) {
+        throw new LocalClusterException(
+            "The workers do not answer. See `trainyard status --compose` and `docker-compose logs"
+                + " worker-1`.");
+      }
+    }
+  }
+
+  private boolean isWorker(URI address) {
+    try {
+      WorkerView worker = client(List.of(address)).cluster().status();
+      return worker.status().equals("UP");
+    } catch (TrainyardException e) {
+      // The worker has not started yet.
+      return false;
+    }
+  }
+
+  /** Sends the token, because the master of a local cluster may listen at the same address. */
+  private boolean answers(URI master) {
+    try {
+      var unused = client(List.of(master)).cluster().workers();
+      return true;
+    } catch (TrainyardException e) {
+      return false;
+    }
+  }
+
+  TrainyardClient client(List<URI> addresses) {
+    return new TrainyardClient(ClientConfig.of(addresses, folder().token()));
+  }
+}

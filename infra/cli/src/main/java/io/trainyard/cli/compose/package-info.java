@@ -1,0 +1,5 @@
+/** The cluster in containers, as the commands use it. */
+@NullMarked
+package io.trainyard.cli.compose;
+
+import org.jspecify.annotations.NullMarked;

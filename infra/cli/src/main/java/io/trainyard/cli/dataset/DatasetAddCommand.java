@@ -1,0 +1,99 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.StoreAnswer;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard dataset add}: uploads a dataset, reports faulty items and publishes it. */
+@Command(
+    name = "add",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Upload and store a dataset.",
+      "A dataset is a table (.csv, .tsv, .xlsx, .ods or .arff; .csv and .tsv can be compressed), a"
+          + " folder or zip file of pictures, or a set of IDX files. Put the pictures of each class"
+          + " in their own folder, name them by class (cat.1.jpg), or add a table such as labels.csv"
+          + " with file names and classes.",
+      "The command prints how it understood the files. With --preview, it lists all columns of a"
+          + " table; --column changes how a column is used.",
+      "With --preview, or if some items are faulty, the dataset is not saved yet: within an hour,"
+          + " save it with `trainyard dataset publish`, or delete it with `trainyard dataset discard`."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard dataset add iris.csv --label species",
+      "  trainyard dataset add titanic.csv --column Ticket=left-out \\",
+      "    --column Pclass=category",
+      "  trainyard dataset add sales.csv --decimal comma --preview",
+      "  trainyard dataset add pictures/ --name signs --resize 32x32 --test-share 0.1",
+      "  trainyard dataset add train.zip --test test.zip --preview",
+      "  trainyard dataset add --name fashion \\",
+      "    --train-images train-images-idx3-ubyte.gz \\",
+      "    --train-labels train-labels-idx1-ubyte.gz \\",
+      "    --test-images t10k-images-idx3-ubyte.gz \\",
+      "    --test-labels t10k-labels-idx1-ubyte.gz"
+    })
+public final class DatasetAddCommand extends ClusterCommand {
+  @ArgGroup(exclusive = false)
+  private final DatasetFileOptions files = new DatasetFileOptions();
+
+  @Mixin private final DatasetParsingOptions reading = new DatasetParsingOptions();
+
+  @Option(
+      names = "--preview",
+      description = "Upload and show the dataset, but do not publish it yet.")
+  private boolean preview;
+
+  @Option(names = "--yes", description = "Leave out faulty items and publish the rest.")
+  private boolean yes;
+
+  public DatasetAddCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    NewDataset dataset = files.dataset().with(reading.options());
+    TerminalOutput commandOutput = context.terminal();
+    TransferProgressLine line =
+        new TransferProgressLine(
+            commandOutput, !json, "Uploading", "The master checks and stores the upload ...");
+    StagedUpload staged;
+    try {
+      staged = context.client().datasets().stage(dataset, line);
+    } finally {
+      line.clear();
+    }
+    if (!preview && (yes || staged.preview().faults() == 0)) {
+      publish(staged);
+      return ExitCode.OK;
+    }
+    commandOutput.printResult(
+        json, staged, UploadPreviewText.of(staged, context.clock(), commandOutput));
+    return preview ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  private void publish(StagedUpload staged) throws InterruptedException {
+    TerminalOutput commandOutput = context.terminal();
+    if (!json) {
+      UploadSummaryText.of(staged.preview())
+          .forEach(line -> commandOutput.printWrapped(line, UploadSummaryText.LABEL_WIDTH));
+    }
+    StoreAnswer stored = UploadPublishCommand.publish(context, staged.id(), yes, json);
+    commandOutput.printSentences(json, stored, DatasetText.stored(stored));
+    if (!json) {
+      new NextTrainingText(context.client().datasets())
+          .lines(stored)
+          .forEach(commandOutput::printSentence);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.CommandGroup;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code trainyard dataset}: groups the commands for datasets; shows its help on its own. */
+@Command(
+    name = "dataset",
+    mixinStandardHelpOptions = true,
+    description = "Store, list, show and remove datasets.")
+public final class DatasetCommand extends CommandGroup {
+  /** Describes a parameter that names a dataset. */
+  public static final String REFERENCE = "A dataset id or its first characters, or a name.";
+
+  public static CommandLine with(CommandContext context) {
+    return new CommandLine(new DatasetCommand())
+        .addSubcommand(new DatasetAddCommand(context))
+        .addSubcommand(new UploadPublishCommand(context))
+        .addSubcommand(new UploadDiscardCommand(context))
+        .addSubcommand(new UploadListCommand(context))
+        .addSubcommand(new MnistStoreCommand(context))
+        .addSubcommand(new DatasetListCommand(context))
+        .addSubcommand(new DatasetShowCommand(context))
+        .addSubcommand(new DatasetRemoveCommand(context));
+  }
+}

@@ -1,0 +1,115 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.DatasetFiles;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.error.TrainyardException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that name the files of a new dataset. */
+final class DatasetFileOptions {
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description =
+          "The name of the dataset (default: the name of the file or folder; required with"
+              + " --train-images).")
+  private @Nullable String name;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE|FOLDER",
+      description =
+          "A table, a .zip file, or a folder with pictures or IDX files. You can also list IDX files"
+              + " that are named like those of MNIST.")
+  private List<Path> paths = new ArrayList<>();
+
+  @Option(
+      names = "--test",
+      paramLabel = "FILE|FOLDER",
+      description = "A file or folder of the same kind with the test set.")
+  private @Nullable Path test;
+
+  @Option(
+      names = "--train-images",
+      paramLabel = "FILE",
+      description = "The IDX file with the training images.")
+  private @Nullable Path trainImages;
+
+  @Option(
+      names = "--train-labels",
+      paramLabel = "FILE",
+      description = "The IDX file with the training labels.")
+  private @Nullable Path trainLabels;
+
+  @Option(
+      names = "--test-images",
+      paramLabel = "FILE",
+      description = "The IDX file with the test images.")
+  private @Nullable Path testImages;
+
+  @Option(
+      names = "--test-labels",
+      paramLabel = "FILE",
+      description = "The IDX file with the test labels.")
+  private @Nullable Path testLabels;
+
+  /** Throws a UsageException if a file is missing or the options do not fit together. */
+  NewDataset dataset() {
+    if (paths.isEmpty()) {
+      return idx();
+    }
+    if (trainImages != null || trainLabels != null || testImages != null || testLabels != null) {
+      throw new UsageException(
+          "Give either a file or folder, or --train-images and the like, but not both.");
+    }
+    try {
+      return paths.size() == 1 ? one(paths.get(0)) : together();
+    } catch (TrainyardException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private NewDataset one(Path file) {
+    return DatasetFiles.of(name == null ? DatasetFiles.nameOf(file) : name, file, test);
+  }
+
+  private NewDataset together() {
+    List<NewDataset> found = DatasetFiles.of(paths);
+    if (found.size() > 1) {
+      throw new UsageException(
+          "These files are " + found.size() + " datasets. Add them one by one.");
+    }
+    if (test != null) {
+      throw new UsageException(
+          "Give the IDX files of the test set together with the others, without --test.");
+    }
+    NewDataset all = found.get(0);
+    return name == null ? all : new NewDataset(name, all.content(), all.options());
+  }
+
+  private NewDataset idx() {
+    if (trainImages == null || trainLabels == null || test != null) {
+      throw new UsageException("Give a file or folder, or both --train-images and --train-labels.");
+    }
+    if (name == null) {
+      throw new UsageException("--name is missing.");
+    }
+    for (Path file : new @Nullable Path[] {trainImages, trainLabels, testImages, testLabels}) {
+      if (file != null && !(Files.isRegularFile(file) && Files.isReadable(file))) {
+        throw new UsageException("The file \"" + file + "\" does not exist or cannot be read.");
+      }
+    }
+    try {
+      return NewDataset.of(name, trainImages, trainLabels, testImages, testLabels);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("Give both --test-images and --test-labels, or neither.", e);
+    }
+  }
+}

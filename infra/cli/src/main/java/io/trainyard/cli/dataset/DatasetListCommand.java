@@ -1,0 +1,47 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/** {@code trainyard dataset list}: lists the datasets. */
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = "List the datasets, newest first.")
+public final class DatasetListCommand extends ClusterCommand {
+  public DatasetListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    DatasetList datasets = context.client().datasets().list();
+    String empty = "There are no datasets yet. `trainyard dataset mnist` stores MNIST.";
+    context.terminal().printList(json, datasets, table(datasets), empty);
+    return ExitCode.OK;
+  }
+
+  private Table table(DatasetList datasets) {
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">STORED", ">COPIES", "SINCE");
+    for (DatasetView dataset : datasets.datasets()) {
+      long items = dataset.trainingItems() + dataset.validationItems() + dataset.testItems();
+      table.row(
+          "%.12s".formatted(dataset.id()),
+          DatasetText.names(dataset) + (dataset.synthetic() ? " (synthetic)" : ""),
+          QuantityFormat.count(items),
+          Integer.toString(dataset.classes()),
+          QuantityFormat.bytes(dataset.storedBytes()),
+          Integer.toString(dataset.copies()),
+          timeFormat.ago(dataset.storedAt()));
+    }
+    return table;
+  }
+}

@@ -1,0 +1,149 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.TrainyardException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how the master reads an upload. */
+final class DatasetParsingOptions {
+  private static final Map<String, String> DELIMITERS = Map.of("tab", "\t", "blank", " ");
+
+  @Option(
+      names = "--label",
+      paramLabel = "COLUMN",
+      description =
+          "Tables: the name or the number (from 1) of the column with the classes (default:"
+              + " detected by names, values and position).")
+  private @Nullable String label;
+
+  @Option(
+      names = "--header",
+      negatable = true,
+      description = "Tables: whether the first line names the columns (default: detected).")
+  private @Nullable Boolean header;
+
+  @Option(
+      names = "--delimiter",
+      paramLabel = "CHAR",
+      description = "Tables: the character between cells: , ; | tab or blank (default: detected).")
+  private @Nullable String delimiter;
+
+  @Option(
+      names = "--column",
+      paramLabel = "NAME=USE",
+      description =
+          "Tables: how to use a column, given by name or position: number, yes-no, date, category,"
+              + " class or left-out (default: detected). You can repeat this option.")
+  private List<String> columns = new ArrayList<>();
+
+  @Option(
+      names = "--decimal",
+      paramLabel = "comma|point",
+      description =
+          "Tables: the decimal sign: with comma, 1,234 means 1.234; with point, 1234 (default:"
+              + " detected).")
+  private @Nullable String decimal;
+
+  @Option(
+      names = "--dates",
+      paramLabel = "day-first|month-first",
+      description = "Tables: whether 03/04/2026 is in April or March (default: detected).")
+  private @Nullable String dates;
+
+  @Option(
+      names = "--resize",
+      paramLabel = "ROWSxCOLUMNS",
+      description =
+          "Pictures: scale all pictures to this size, such as 28x28. They keep their proportions.")
+  private @Nullable String resize;
+
+  @Option(names = "--grey", description = "Pictures: convert them to grayscale.")
+  private boolean grey;
+
+  @Option(
+      names = "--test-share",
+      paramLabel = "SHARE",
+      description =
+          "The share of items that becomes the test set if you give none, up to 0.5 (default: one in"
+              + " six).")
+  private @Nullable String testShare;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "NUMBER",
+      description = "The random seed for choosing test items (default: 0).")
+  private @Nullable String seed;
+
+  /** Throws a UsageException that names the invalid option. */
+  UploadOptions options() {
+    Map<String, String> fields = new HashMap<>();
+    Map<String, ColumnUse> uses = uses();
+    put(fields, "label", label(uses));
+    uses.values().removeIf(use -> use == ColumnUse.CLASS);
+    put(fields, "columnUses", uses.isEmpty() ? null : Json.text(uses));
+    put(fields, "decimalComma", choice("--decimal", decimal, "comma", "point"));
+    put(fields, "dayFirst", choice("--dates", dates, "day-first", "month-first"));
+    put(fields, "header", header == null ? null : header.toString());
+    put(
+        fields,
+        "delimiter",
+        delimiter == null ? null : DELIMITERS.getOrDefault(delimiter, delimiter));
+    put(fields, "resize", resize);
+    put(fields, "grey", grey ? "true" : null);
+    put(fields, "testShare", testShare);
+    put(fields, "seed", seed);
+    try {
+      return UploadOptions.of(fields);
+    } catch (TrainyardException e) {
+      throw new UsageException("--" + String.valueOf(e.getMessage()).replace("testS", "test-s"), e);
+    }
+  }
+
+  private Map<String, ColumnUse> uses() {
+    Map<String, ColumnUse> uses = new TreeMap<>();
+    for (String column : columns) {
+      // A name may contain the sign, a use does not.
+      int end = column.lastIndexOf('=');
+      if (end < 1) {
+        throw new UsageException("--column must be NAME=USE, not \"" + column + "\".");
+      }
+      uses.put(column.substring(0, end), ColumnUseText.parse(column.substring(end + 1)));
+    }
+    return uses;
+  }
+
+  /** The column with the classes, which {@code --column} can name, too. */
+  private @Nullable String label(Map<String, ColumnUse> uses) {
+    List<String> named =
+        uses.keySet().stream().filter(name -> uses.get(name) == ColumnUse.CLASS).toList();
+    if (named.size() > 1 || (label != null && !named.isEmpty() && !named.contains(label))) {
+      throw new UsageException("Only one column can contain the classes.");
+    }
+    return named.isEmpty() ? label : named.get(0);
+  }
+
+  /** Returns {@code "true"} for the first word and {@code "false"} for the second one. */
+  private static @Nullable String choice(
+      String option, @Nullable String given, String first, String second) {
+    if (given == null || given.equals(first) || given.equals(second)) {
+      return given == null ? null : String.valueOf(given.equals(first));
+    }
+    throw new UsageException(
+        "%s must be %s or %s, not \"%s\".".formatted(option, first, second, given));
+  }
+
+  private static void put(Map<String, String> fields, String name, @Nullable String value) {
+    if (value != null) {
+      fields.put(name, value);
+    }
+  }
+}

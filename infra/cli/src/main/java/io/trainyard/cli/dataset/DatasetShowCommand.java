@@ -1,0 +1,75 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetView;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard dataset show}: shows the details of a dataset. */
+@Command(
+    name = "show",
+    mixinStandardHelpOptions = true,
+    description = "Show the details of a dataset.",
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard dataset show mnist")
+public final class DatasetShowCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "DATASET", description = DatasetCommand.REFERENCE)
+  private String dataset;
+
+  public DatasetShowCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    DatasetView view = context.client().datasets().find(dataset);
+    if (json) {
+      context.terminal().printJson(view);
+    } else {
+      page(view);
+    }
+    return ExitCode.OK;
+  }
+
+  private void page(DatasetView view) {
+    line("dataset", view.id());
+    line("name", DatasetText.names(view));
+    line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
+    line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
+    String shape =
+        view.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
+    line("items", shape + ", " + view.classes() + " classes");
+    line(
+        "splits",
+        "%s training, %s validation, %s test"
+            .formatted(
+                QuantityFormat.count(view.trainingItems()),
+                QuantityFormat.count(view.validationItems()),
+                QuantityFormat.count(view.testItems())));
+    line(
+        "chunks",
+        "%s, %s uncompressed, %s stored, %s"
+            .formatted(
+                view.chunks(),
+                QuantityFormat.bytes(view.rawBytes()),
+                QuantityFormat.bytes(view.storedBytes()),
+                DatasetText.copies(view.copies())));
+    view.warnings().forEach(warning -> line("warning", warning));
+  }
+
+  private void line(String label, String value) {
+    TerminalOutput commandOutput = context.terminal();
+    String padded = String.format(Locale.ROOT, "%-9s", label);
+    commandOutput.printWrapped(
+        commandOutput.style().dim(padded) + Words.safe(value), padded.length());
+  }
+}

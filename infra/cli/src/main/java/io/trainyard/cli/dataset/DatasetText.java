@@ -1,0 +1,46 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.StoreAnswer;
+import java.util.List;
+
+/** Formats stored datasets for people. */
+public final class DatasetText {
+  private DatasetText() {}
+
+  public static List<String> stored(StoreAnswer answer) {
+    String name = Words.safe(answer.name());
+    String first =
+        answer.status().equals("present")
+            ? name + " is there already with the id " + answer.id() + "."
+            : name + " is stored with the id " + answer.id() + ".";
+    String otherName = answer.otherName();
+    if (otherName != null) {
+      first += " Its other name " + Words.safe(otherName) + " works, too.";
+    }
+    String second =
+        "%s items in %s, %s uncompressed, %s stored, %s; source: %s; time: %s."
+            .formatted(
+                QuantityFormat.count(answer.items()),
+                QuantityFormat.count(answer.chunks(), "chunk"),
+                QuantityFormat.bytes(answer.rawBytes()),
+                QuantityFormat.bytes(answer.storedBytes()),
+                copies(answer.copies()),
+                Words.safe(answer.source()),
+                QuantityFormat.seconds(answer.seconds()));
+    return answer.synthetic()
+        ? List.of(first, second, "These are SYNTHETIC digits, not MNIST.")
+        : List.of(first, second);
+  }
+
+  /** All names of a dataset, such as {@code iris, flowers}. */
+  static String names(DatasetView dataset) {
+    return String.join(", ", dataset.allNames());
+  }
+
+  static String copies(int copies) {
+    return copies == 1 ? "one copy" : copies + " copies";
+  }
+}

@@ -1,0 +1,45 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.UploadList;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/** {@code trainyard dataset uploads}: lists the uploads that are not published. */
+@Command(
+    name = "uploads",
+    mixinStandardHelpOptions = true,
+    description = "List the uploads that you can publish or discard.")
+public final class UploadListCommand extends ClusterCommand {
+  public UploadListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    UploadList uploads = context.client().datasets().uploads();
+    String empty = "There are no uploads. `trainyard dataset add --preview` creates one.";
+    context.terminal().printList(json, uploads, table(uploads), empty);
+    return ExitCode.OK;
+  }
+
+  private Table table(UploadList uploads) {
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">FAULTS", "SINCE");
+    for (StagedUpload upload : uploads.uploads()) {
+      table.row(
+          upload.id(),
+          upload.name(),
+          QuantityFormat.count(upload.preview().items()),
+          Integer.toString(upload.preview().balance().size()),
+          QuantityFormat.count(upload.preview().faults()),
+          timeFormat.ago(upload.stagedAt()));
+    }
+    return table;
+  }
+}

@@ -1,0 +1,110 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.UploadPreview;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Describes in a few lines what the master understood of an upload. */
+final class UploadSummaryText {
+  static final int LABEL_WIDTH = 9;
+
+  private static final int CLASSES_SHOWN = 20;
+  private static final int COLUMNS_SHOWN = 8;
+  private static final int VALUES_SHOWN = 3;
+
+  private final UploadPreview preview;
+  private final List<String> lines = new ArrayList<>();
+
+  private UploadSummaryText(UploadPreview preview) {
+    this.preview = preview;
+  }
+
+  /**
+   * The items, their classes, the columns that are not plainly numbers, and the warnings, which
+   * also name the columns that are left out.
+   */
+  static List<String> of(UploadPreview preview) {
+    UploadSummaryText text = new UploadSummaryText(preview);
+    text.add("items", text.items());
+    text.add("classes", text.classes());
+    text.columns();
+    preview.warnings().forEach(warning -> text.add("warning", warning));
+    return text.lines;
+  }
+
+  private void add(String label, String text) {
+    lines.add(Words.safe(("%-" + LABEL_WIDTH + "s").formatted(label) + text));
+  }
+
+  private String items() {
+    String shape =
+        preview.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
+    String test =
+        preview.testItems() > 0
+            ? "test items: " + QuantityFormat.count(preview.testItems())
+            : "one in six becomes a test item";
+    return QuantityFormat.count(preview.items()) + " of " + shape + " numbers, " + test;
+  }
+
+  private String classes() {
+    String column =
+        preview.tableColumns().stream()
+            .filter(one -> one.use() == ColumnUse.CLASS)
+            .map(one -> " in " + one.name())
+            .collect(Collectors.joining());
+    List<ClassCount> balance = preview.balance();
+    return balance.size()
+        + column
+        + ": "
+        + some(
+            balance,
+            CLASSES_SHOWN,
+            count -> count.name() + " " + QuantityFormat.count(count.items()));
+  }
+
+  private void columns() {
+    addGroup("words", with(ColumnUse.CATEGORY), UploadSummaryText::withValues);
+    addGroup("yes/no", with(ColumnUse.YES_NO), ColumnPreview::name);
+    addGroup("dates", with(ColumnUse.DATE), ColumnPreview::name);
+    addGroup(
+        "filled",
+        column -> column.gaps() > 0 && isLearned(column),
+        column -> column.name() + " (" + QuantityFormat.count(column.gaps(), "empty cell") + ")");
+  }
+
+  private static Predicate<ColumnPreview> with(ColumnUse use) {
+    return column -> column.use() == use;
+  }
+
+  private static boolean isLearned(ColumnPreview column) {
+    return column.use() != ColumnUse.LEFT_OUT && column.use() != ColumnUse.CLASS;
+  }
+
+  private void addGroup(
+      String label, Predicate<ColumnPreview> group, Function<ColumnPreview, String> text) {
+    List<ColumnPreview> columns = preview.tableColumns().stream().filter(group).toList();
+    if (!columns.isEmpty()) {
+      add(label, some(columns, COLUMNS_SHOWN, text));
+    }
+  }
+
+  private static String withValues(ColumnPreview column) {
+    boolean few = column.values().size() == column.distinct() && column.distinct() <= VALUES_SHOWN;
+    return column.name()
+        + " ("
+        + (few ? String.join(", ", column.values()) : column.distinct() + " values")
+        + ")";
+  }
+
+  private static <T> String some(List<T> all, int limit, Function<T, String> text) {
+    return Words.some(all.stream().map(text).toList(), limit);
+  }
+}

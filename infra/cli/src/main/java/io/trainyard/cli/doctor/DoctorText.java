@@ -1,0 +1,71 @@
+package io.trainyard.cli.doctor;
+
+import io.trainyard.cli.text.Style;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.localcluster.doctor.DoctorFinding;
+import io.trainyard.localcluster.doctor.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats findings for people: a symbol, the name of the check, a sentence and the remedy.
+ *
+ * @param unicode whether the terminal can show more than ASCII
+ * @param width number of columns at which sentences wrap
+ */
+record DoctorText(Style style, boolean unicode, int width) {
+  private static final int INDENT = 16;
+  private static final int NARROWEST = 30;
+
+  List<String> lines(DoctorFinding finding) {
+    List<String> sentence = wrapped(Words.safe(finding.found()));
+    List<String> lines = new ArrayList<>();
+    String name = String.format("%-" + (INDENT - 4) + "s", finding.check());
+    lines.add("  " + mark(finding.verdict()) + " " + style.bold(name) + sentence.get(0));
+    sentence.stream().skip(1).forEach(rest -> lines.add(" ".repeat(INDENT) + rest));
+    @Nullable String remedy = finding.remedy();
+    if (remedy != null) {
+      String arrow = unicode ? "→ " : "> ";
+      lines.add(" ".repeat(INDENT) + style.dim(arrow) + Words.safe(remedy));
+    }
+    return lines;
+  }
+
+  String end(DoctorReport report) {
+    long failed = report.count(Verdict.FAILS);
+    long warnings = report.count(Verdict.WARNING);
+    if (failed > 0) {
+      return style.alarm(failed == 1 ? "One check failed." : failed + " checks failed.")
+          + " Follow the suggestions and run `trainyard doctor` again.";
+    }
+    String rest =
+        warnings == 0
+            ? ""
+            : warnings == 1 ? ", with one warning" : ", with " + warnings + " warnings";
+    return "Ready to train" + rest + ". Try `trainyard train cnn`.";
+  }
+
+  private String mark(Verdict verdict) {
+    return switch (verdict) {
+      case OK -> style.good(unicode ? "✓" : "+");
+      case WARNING -> style.caution("!");
+      case FAILS -> style.alarm(unicode ? "✗" : "X");
+    };
+  }
+
+  private List<String> wrapped(String sentence) {
+    int room = Math.max(NARROWEST, width - INDENT);
+    List<String> lines = new ArrayList<>();
+    StringBuilder line = new StringBuilder();
+    for (String word : sentence.split(" ", -1)) {
+      if (!line.isEmpty() && line.length() + 1 + word.length() > room) {
+        lines.add(line.toString());
+        line.setLength(0);
+      }
+      line.append(line.isEmpty() ? "" : " ").append(word);
+    }
+    lines.add(line.toString());
+    return lines;
+  }
+}

@@ -1,0 +1,23 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.CommandGroup;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code trainyard model}: groups the commands for models; shows its help on its own. */
+@Command(
+    name = "model",
+    mixinStandardHelpOptions = true,
+    description = "List, label, download, export and remove trained models.")
+public final class ModelCommand extends CommandGroup {
+  public static CommandLine with(CommandContext context) {
+    return new CommandLine(new ModelCommand())
+        .addSubcommand(new ModelListCommand(context))
+        .addSubcommand(new ModelDownloadCommand(context))
+        .addSubcommand(new ModelExportCommand(context))
+        .addSubcommand(new ModelLabelCommand(context))
+        .addSubcommand(new ModelUnlabelCommand(context))
+        .addSubcommand(new ModelRemoveCommand(context));
+  }
+}

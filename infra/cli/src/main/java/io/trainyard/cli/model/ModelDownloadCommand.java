@@ -1,0 +1,67 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.model.ModelView;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model download}: downloads a model and checks it against its hash. */
+@Command(
+    name = "download",
+    mixinStandardHelpOptions = true,
+    description = "Download the file of a model and verify its checksum.",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard model download last",
+      "  trainyard model download production --output digits.zip"
+    })
+public final class ModelDownloadCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  private String model;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "The file to write (default: MODEL-ID.zip in the current folder).")
+  private @Nullable Path output;
+
+  @Option(names = "--force", description = "Replace the file if it exists.")
+  private boolean force;
+
+  public ModelDownloadCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    var client = context.client();
+    ModelView view = ModelLookup.find(client, model);
+    Path target = output == null ? Path.of(fileName(view)) : output;
+    NewFileCheck.check(target, force);
+    client.models().download(view.id(), target, TransferProgress.NONE);
+    String text =
+        "Model %s was saved as %s (%s)."
+            .formatted(view.id(), target, QuantityFormat.bytes(view.bytes()));
+    context
+        .terminal()
+        .printSentences(
+            json, Map.of("modelId", view.id(), "file", target.toString()), List.of(text));
+    return ExitCode.OK;
+  }
+
+  private static String fileName(ModelView view) {
+    return "%s-%.12s.zip".formatted(view.model().name().toLowerCase(Locale.ROOT), view.id());
+  }
+}

@@ -1,0 +1,102 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.EnumNames;
+import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.model.ModelView;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model export}: downloads a model in a format that other programs run. */
+@Command(
+    name = "export",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Export a model for use without Trainyard.",
+      "An ONNX model runs in Python, JavaScript, Java and other languages. The command writes a zip"
+          + " file with the model, a README and example programs."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard model export last --format onnx",
+      "  trainyard model export production -o flowers.onnx"
+    })
+public final class ModelExportCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  private String model;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      completionCandidates = FormatNames.class,
+      description = "The format: ${COMPLETION-CANDIDATES} (default: onnx).")
+  private Format format = Format.ONNX;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = {
+        "The file to write (default: MODEL-ID-onnx.zip in the current folder).",
+        "If the name ends in .onnx, only the model is written."
+      })
+  private @Nullable Path output;
+
+  @Option(names = "--force", description = "Replace the file if it exists.")
+  private boolean force;
+
+  private enum Format {
+    ONNX
+  }
+
+  private static final class FormatNames extends EnumNames {
+    private static final long serialVersionUID = 1L;
+
+    FormatNames() {
+      super(Format.class);
+    }
+  }
+
+  public ModelExportCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    var client = context.client();
+    ModelView view = ModelLookup.find(client, model);
+    Path target = output == null ? Path.of(fileName(view)) : output;
+    NewFileCheck.check(target, force);
+    client.models().downloadOnnx(view.id(), target, TransferProgress.NONE);
+    String text =
+        "Model %s was saved as %s (%s)."
+            .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));
+    context
+        .terminal()
+        .printSentences(
+            json,
+            Map.of(
+                "modelId",
+                view.id(),
+                "file",
+                target.toString(),
+                "format",
+                format.name().toLowerCase(Locale.ROOT)),
+            List.of(text));
+    return ExitCode.OK;
+  }
+
+  private static String fileName(ModelView view) {
+    return "%s-%.12s-onnx.zip".formatted(view.model().name().toLowerCase(Locale.ROOT), view.id());
+  }
+}

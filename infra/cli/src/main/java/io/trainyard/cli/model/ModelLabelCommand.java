@@ -1,0 +1,55 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.contract.model.ModelLabel;
+import io.trainyard.contract.model.ModelView;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model label}: gives a model a label that only one model can have. */
+@Command(
+    name = "label",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Give a model a label, such as production.",
+      "A label belongs to one model at a time: if another model has it, the label moves. You cannot"
+          + " remove a model that has a label."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard model label last production",
+      "  trainyard model label production previous",
+      "  trainyard predict production seven.png"
+    })
+public final class ModelLabelCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(index = "0", paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  private String model;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(
+      index = "1",
+      paramLabel = "LABEL",
+      description =
+          "Up to 63 characters: a-z, 0-9, '.', '_' and '-', starting with a letter. `last` is not"
+              + " allowed.")
+  private String label;
+
+  public ModelLabelCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    ModelLabel.check(label);
+    var client = context.client();
+    ModelView found = ModelLookup.find(client, model);
+    ModelView labelled = client.models().label(found.runId(), label);
+    String text = "The model of run " + labelled.runId() + " now has the label " + label + ".";
+    context.terminal().printSentences(json, labelled, List.of(text));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,57 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.model.ModelList;
+import io.trainyard.contract.model.ModelView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/** {@code trainyard model list}: lists the trained models. */
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = "List the trained models, newest first.")
+public final class ModelListCommand extends ClusterCommand {
+  public ModelListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    TrainyardClient client = context.client();
+    ModelList models = client.models().list();
+    DatasetNames datasets =
+        json
+            ? DatasetNames.NONE
+            : DatasetNames.load(
+                client.datasets(), models.models().stream().map(ModelView::dataset));
+    String empty = "There are no models yet. `trainyard train cnn` trains one.";
+    context.terminal().printList(json, models, table(models, datasets), empty);
+    return ExitCode.OK;
+  }
+
+  private Table table(ModelList models, DatasetNames datasets) {
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    Table table =
+        new Table("ID", "MODEL", "~DATASET", ">ACCURACY", ">SIZE", "~RUN", "~LABELS", "CREATED");
+    for (ModelView model : models.models()) {
+      String name = model.runName();
+      table.row(
+          "%.12s".formatted(model.id()),
+          model.model().name(),
+          datasets.of(model.dataset(), model.datasetId()),
+          QuantityFormat.percent(model.testAccuracy()),
+          QuantityFormat.bytes(model.bytes()),
+          model.runId() + (name == null ? "" : " (" + name + ")"),
+          String.join(" ", model.labels()),
+          timeFormat.ago(model.createdAt()));
+    }
+    return table;
+  }
+}

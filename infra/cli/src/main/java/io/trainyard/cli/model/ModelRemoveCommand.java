@@ -1,0 +1,43 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.CommandContext;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model rm}: removes a model, but not its run. */
+@Command(
+    name = "rm",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Delete a model, but keep the run that trained it.",
+      "This cannot be undone. The command fails if the model has a label, or if an unfinished run continues"
+          + " from it."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard model rm 9f86d081884c")
+public final class ModelRemoveCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(
+      paramLabel = "MODEL",
+      description =
+          "`last` for the newest model, a model id or its first characters, or the id or name of its"
+              + " run.")
+  private String model;
+
+  public ModelRemoveCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    var client = context.client();
+    String id = ModelLookup.find(client, model).id();
+    client.models().remove(id);
+    context.terminal().printSentence("Model " + id + " was removed.");
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,38 @@
+package io.trainyard.cli.model;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.contract.model.ModelLabel;
+import io.trainyard.contract.model.ModelView;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model unlabel}: removes a label from its model. */
+@Command(
+    name = "unlabel",
+    mixinStandardHelpOptions = true,
+    description = "Remove a label from its model, but keep the model.",
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard model unlabel production")
+public final class ModelUnlabelCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "LABEL", description = "The label to remove.")
+  private String label;
+
+  public ModelUnlabelCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    ModelLabel.check(label);
+    var client = context.client();
+    ModelView bearer = ModelLookup.labelled(client, label);
+    ModelView without = client.models().unlabel(bearer.runId(), label);
+    String text = "The model of run " + without.runId() + " no longer has the label " + label + ".";
+    context.terminal().printSentences(json, without, List.of(text));
+    return ExitCode.OK;
+  }
+}

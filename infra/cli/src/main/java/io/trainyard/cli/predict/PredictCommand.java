@@ -1,0 +1,176 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.EnumNames;
+import io.trainyard.cli.JsonLinesCommand;
+import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.model.ModelLookup;
+import io.trainyard.client.FileToClassify;
+import io.trainyard.client.FileToClassify.Kind;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.PictureUse.Fit;
+import io.trainyard.contract.model.PictureUse.Invert;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard predict}: classifies files with a model. */
+@Command(
+    name = "predict",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Classify pictures or the rows of a table with a model.",
+      "A file is a picture, a table like those for `trainyard dataset add`, or a .json file with"
+          + " one item: the cells of a row ({\"width\": 1.4}) or a list of all values. For a"
+          + " folder, all pictures in it are classified.",
+      "A table is read with the same settings as the training table. Missing columns are filled"
+          + " like missing values in training.",
+      "If you name a run that is still training, its newest checkpoint is used."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard predict last seven.png",
+      "  trainyard predict last new-rows.csv",
+      "  trainyard predict production new-rows.csv -o answers.csv",
+      "  trainyard predict production photos/ -o answers.csv",
+      "  trainyard predict my-running-run photo.jpg --top 1 --json"
+    })
+public final class PredictCommand extends JsonLinesCommand {
+  /** No model has more classes. */
+  private static final int MAX_TOP = 1000;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(
+      index = "0",
+      paramLabel = "MODEL",
+      description =
+          "`last` for the newest model, a label, a model id or its first characters, or the id or"
+              + " name of a run, finished or not.")
+  private String model;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "FILE|FOLDER",
+      description = "The files to classify.")
+  private List<Path> files;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description =
+          "Write a CSV file: all columns of the table, or the names of the pictures, with the"
+              + " prediction and its probability.")
+  private @Nullable Path output;
+
+  @Option(names = "--force", description = "Replace the output file if it exists.")
+  private boolean force;
+
+  @Option(
+      names = "--top",
+      paramLabel = "N",
+      description =
+          "Show the N most likely classes of each picture, or of each table row with --json"
+              + " (default: ${DEFAULT-VALUE}).")
+  private int top = 3;
+
+  @Option(
+      names = "--invert",
+      paramLabel = "MODE",
+      completionCandidates = InvertNames.class,
+      description =
+          "Invert light and dark: ${COMPLETION-CANDIDATES} (default: auto). If the model was"
+              + " trained on drawings, such as the digits of MNIST, auto inverts pictures with a"
+              + " light edge.")
+  private Invert invert = Invert.AUTO;
+
+  @Option(
+      names = "--fit",
+      paramLabel = "MODE",
+      completionCandidates = FitNames.class,
+      description =
+          "The part of the picture to use: ${COMPLETION-CANDIDATES} (default: auto). ink crops it"
+              + " to the drawing; whole uses all of it. auto uses ink for drawings if the model was"
+              + " trained on drawings, such as the digits of MNIST.")
+  private Fit fit = Fit.AUTO;
+
+  private static final class InvertNames extends EnumNames {
+    private static final long serialVersionUID = 1L;
+
+    InvertNames() {
+      super(Invert.class);
+    }
+  }
+
+  private static final class FitNames extends EnumNames {
+    private static final long serialVersionUID = 1L;
+
+    FitNames() {
+      super(Fit.class);
+    }
+  }
+
+  public PredictCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    List<FileToClassify> given = checkedFiles();
+    top = Math.min(top, MAX_TOP);
+    TrainyardClient client = context.client();
+    String run = ModelLookup.runId(client, model);
+    PredictionView view = view();
+    ItemClassifier items = new ItemClassifier(client.models(), run, top, invert, fit, view);
+    TableClassifier tables = new TableClassifier(client.models(), run, context.terminal(), json);
+    int failedRows = 0;
+    for (FileToClassify file : given) {
+      if (file.kind() == Kind.TABLE) {
+        items.flush();
+        failedRows += tables.classify(file.path(), top, output);
+      } else {
+        items.add(file);
+      }
+    }
+    items.flush();
+    view.close();
+    return items.failures() + failedRows == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  private PredictionView view() {
+    if (output != null) {
+      return new PredictionCsvFile(output, context.terminal());
+    }
+    return json
+        ? new PredictionJsonLines(context.terminal(), top)
+        : new PredictionText(context.terminal(), top);
+  }
+
+  /** Checks everything that can be wrong before the model is asked. */
+  private List<FileToClassify> checkedFiles() {
+    if (top < 1) {
+      throw new UsageException("--top must be at least 1.");
+    }
+    List<FileToClassify> given;
+    try {
+      given = FileToClassify.of(files);
+    } catch (TrainyardException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
+    }
+    if (output != null) {
+      NewFileCheck.check(output, force);
+      boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);
+      if (tables && given.size() > 1) {
+        throw new UsageException("With --output, give either one table or only pictures.");
+      }
+    }
+    return given;
+  }
+}

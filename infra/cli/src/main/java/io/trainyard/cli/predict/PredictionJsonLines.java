@@ -1,0 +1,53 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.contract.model.Prediction;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Prints a JSON object per prediction. */
+record PredictionJsonLines(TerminalOutput commandOutput, int top) implements PredictionView {
+
+  @Override
+  public void show(Path file, Prediction prediction) {
+    print(file, null, prediction);
+  }
+
+  /**
+   * Prints a prediction.
+   *
+   * @param row number of the row in a table, from 1; null for other files
+   */
+  void print(Path file, @Nullable Integer row, Prediction prediction) {
+    Map<String, Object> object = new LinkedHashMap<>();
+    object.put("file", file.toString());
+    if (row != null) {
+      object.put("row", row);
+    }
+    object.put("prediction", shortened(prediction));
+    commandOutput.printJson(object);
+  }
+
+  private Prediction shortened(Prediction all) {
+    return new Prediction(
+        all.runId(),
+        all.runName(),
+        all.model(),
+        all.stage(),
+        all.blobId(),
+        all.epoch(),
+        all.iteration(),
+        all.classes().subList(0, Math.min(top, all.classes().size())),
+        all.picture(),
+        all.milliseconds(),
+        all.loaded(),
+        all.notes());
+  }
+
+  @Override
+  public void failed(Path file, String sentence) {
+    PredictionView.notice(commandOutput, file, sentence);
+  }
+}

@@ -1,0 +1,55 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.model.Prediction;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Prints a line per prediction, below a line that describes the model. */
+final class PredictionText implements PredictionView {
+  private final TerminalOutput commandOutput;
+  private final int top;
+  private final FailedFiles failed = new FailedFiles();
+  private String lastModel = "";
+
+  PredictionText(TerminalOutput commandOutput, int top) {
+    this.commandOutput = commandOutput;
+    this.top = top;
+  }
+
+  @Override
+  public void show(Path file, Prediction prediction) {
+    String model = ModelText.of(prediction);
+    if (!model.equals(lastModel)) {
+      commandOutput.print(commandOutput.style().dim(model));
+      lastModel = model;
+    }
+    commandOutput.print(Words.safe(file.toString()) + "  " + classes(prediction));
+    if (prediction.notes() != null) {
+      prediction.notes().forEach(note -> commandOutput.print("  " + Words.safe(note)));
+    }
+  }
+
+  private String classes(Prediction prediction) {
+    return prediction.classes().stream()
+            .limit(top)
+            .map(one -> Words.safe(one.label()) + " " + QuantityFormat.percent(one.probability()))
+            .collect(Collectors.joining(", "))
+        + commandOutput
+            .style()
+            .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds()));
+  }
+
+  @Override
+  public void failed(Path file, String sentence) {
+    failed.add(file, sentence);
+  }
+
+  @Override
+  public void close() {
+    failed.print(commandOutput);
+  }
+}

@@ -1,0 +1,21 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.model.Prediction;
+import java.nio.file.Path;
+
+/** Shows the predictions for pictures and single items, or saves them. For one thread. */
+interface PredictionView {
+  void show(Path file, Prediction prediction);
+
+  /** Says why a file could not be classified; the reason may be shown only by {@link #close}. */
+  void failed(Path file, String sentence);
+
+  /** Called after the last prediction. */
+  default void close() {}
+
+  static void notice(TerminalOutput commandOutput, Path file, String sentence) {
+    commandOutput.notice(Words.safe(file.toString()) + ": " + Words.safe(sentence));
+  }
+}

@@ -1,0 +1,119 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.ModelsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictionList;
+import io.trainyard.localcluster.LocalClusterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a model about the rows of tables, and shows or saves its answers. */
+record TableClassifier(
+    ModelsClient models, String run, TerminalOutput commandOutput, boolean json) {
+
+  /**
+   * Classifies the rows of a table.
+   *
+   * @param top how many classes to print for each row as JSON
+   * @param output the CSV file to write; null to print
+   * @return how many rows have an error of their own, as far as it is known
+   */
+  int classify(Path table, int top, @Nullable Path output) {
+    if (output != null) {
+      save(table, output);
+      return 0;
+    }
+    return json ? printJson(table, top) : printTable(table);
+  }
+
+  private void save(Path table, Path output) {
+    PredictionList summary = download(table, output);
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("file", output.toString());
+    result.put("notes", summary.notes());
+    List<String> text = new ArrayList<>(List.of(commandOutput.style().dim(ModelText.of(summary))));
+    summary.notes().forEach(note -> text.add(Words.safe(note)));
+    text.add("The predictions are in " + Words.safe(output.toString()) + ".");
+    commandOutput.printResult(json, result, text);
+  }
+
+  private int printTable(Path table) {
+    try {
+      Path answers = Files.createTempFile("trainyard-predictions", ".csv");
+      try {
+        PredictionList summary = download(table, answers);
+        commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
+        AnsweredRows rows = AnsweredRows.read(answers);
+        commandOutput
+            .fit(rows.toTable(models.inputs(run).preparation()))
+            .lines(commandOutput.style())
+            .forEach(commandOutput::print);
+        rows.more().ifPresent(commandOutput::print);
+        summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
+        return 0;
+      } finally {
+        Files.deleteIfExists(answers);
+      }
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "A temporary file cannot be used: " + e.getMessage() + ".", e);
+    }
+  }
+
+  private PredictionList download(Path table, Path target) {
+    TransferProgressLine line = progress();
+    try {
+      return models.predictTable(run, table, target, line);
+    } finally {
+      line.clear();
+    }
+  }
+
+  private int printJson(Path table, int top) {
+    PredictionList answer = predictions(table, top);
+    answer.notes().forEach(note -> commandOutput.notice(Words.safe(note)));
+    PredictionJsonLines lines = new PredictionJsonLines(commandOutput, top);
+    int failures = 0;
+    for (int i = 0; i < answer.predictions().size(); i++) {
+      ItemPrediction row = answer.predictions().get(i);
+      if (row.error() == null) {
+        lines.print(table, i + 1, answer.single(i));
+      } else {
+        failures++;
+        lines.failed(table, "row " + row.item() + ": " + row.error());
+      }
+    }
+    return failures;
+  }
+
+  private PredictionList predictions(Path table, int top) {
+    try {
+      return models.predictTable(run, table, top, progress());
+    } catch (TrainyardException e) {
+      if (!"Accept".equals(e.problem().field())) {
+        throw e;
+      }
+      throw new UsageException(
+          "\"%s\" has more than %s rows, which is too much for --json. Use --output instead."
+              .formatted(table, QuantityFormat.count(PredictionList.MAX_PREDICTIONS)),
+          e);
+    }
+  }
+
+  private TransferProgressLine progress() {
+    return new TransferProgressLine(
+        commandOutput, !json, "Uploading", "The master classifies the rows ...");
+  }
+}

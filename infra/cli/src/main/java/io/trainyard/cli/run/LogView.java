@@ -1,0 +1,91 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.stream.RunChange;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.telemetry.LogLine;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the events of a live stream as text or as JSON. For one thread. */
+public interface LogView {
+  void show(StreamEvent event);
+
+  static LogView json(CommandContext context) {
+    StreamEventJsonLines json = new StreamEventJsonLines();
+    return event -> json.of(event).ifPresent(context.terminal()::printJson);
+  }
+
+  static LogView text(CommandContext context) {
+    return new Text(context.terminal(), new TimeFormat(context.clock()));
+  }
+
+  /**
+   * Formats a log line.
+   *
+   * @param runId omitted if null
+   */
+  static String line(TimeFormat timeFormat, LogLine line, @Nullable String runId) {
+    return String.format(
+        Locale.ROOT,
+        "%s %-5s %-9s %s%s",
+        timeFormat.time(line.at()),
+        Words.printable(line.level()),
+        Words.printable(line.nodeId()),
+        runId == null ? "" : "[" + Words.printable(runId) + "] ",
+        Words.safe(line.message().stripTrailing()));
+  }
+
+  /** Prints the events as lines for people. */
+  final class Text implements LogView {
+    private final TerminalOutput commandOutput;
+    private final TimeFormat timeFormat;
+    private boolean lost;
+
+    Text(TerminalOutput commandOutput, TimeFormat timeFormat) {
+      this.commandOutput = commandOutput;
+      this.timeFormat = timeFormat;
+    }
+
+    @Override
+    public void show(StreamEvent event) {
+      if (event instanceof StreamEvent.Log log) {
+        commandOutput.print(styled(log.line()));
+      } else if (event instanceof StreamEvent.Change change) {
+        commandOutput.print(change(change.change()));
+      } else if (event instanceof StreamEvent.Gap) {
+        commandOutput.notice("-- some lines are missing here --");
+      } else if (event instanceof StreamEvent.Reset) {
+        commandOutput.notice(
+            "-- the stream started again; some lines may be missing or repeated --");
+      } else if (event instanceof StreamEvent.Disconnected broken && !lost) {
+        lost = true;
+        commandOutput.notice(
+            "-- connection lost (" + Words.safe(broken.why()) + "); reconnecting --");
+      } else if (event instanceof StreamEvent.Connected && lost) {
+        lost = false;
+        commandOutput.notice("-- reconnected --");
+      }
+    }
+
+    private String styled(LogLine line) {
+      String text = line(timeFormat, line, line.runId());
+      return switch (line.level()) {
+        case "ERROR", "WARN" -> commandOutput.style().alarm(text);
+        case "DEBUG" -> commandOutput.style().dim(text);
+        default -> text;
+      };
+    }
+
+    private String change(RunChange change) {
+      return "run %s is %s%s"
+          .formatted(
+              Words.printable(change.runId()),
+              RunStateText.of(change.state(), change.reason(), commandOutput.style()),
+              RestartedAttemptText.of(change));
+    }
+  }
+}

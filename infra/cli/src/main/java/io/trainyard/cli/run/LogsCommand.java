@@ -1,0 +1,95 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.JsonLinesCommand;
+import io.trainyard.cli.await.FutureWait;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.follow.RunFollower;
+import io.trainyard.client.stream.EventStream;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.client.stream.StreamListener;
+import io.trainyard.contract.telemetry.LogHistory;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard logs}: shows the log lines of a run, or the live log of the whole cluster. */
+@Command(
+    name = "logs",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show the log of a run.",
+      "Without a run, show the live log of the whole cluster until you press Ctrl+C."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard logs", "  trainyard logs last --follow"})
+public final class LogsCommand extends JsonLinesCommand {
+  @Parameters(paramLabel = "RUN", arity = "0..1", description = RunLookup.DESCRIPTION)
+  private @Nullable String run;
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Show all lines, and new ones until the run ends.")
+  private boolean follow;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "500",
+      description = "Without --follow, show at most the last N lines (default: ${DEFAULT-VALUE}).")
+  private int limit;
+
+  public LogsCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    ListLimit.check(limit);
+    TrainyardClient client = context.client();
+    LogView view = json ? LogView.json(context) : LogView.text(context);
+    if (run == null) {
+      followCluster(client, view);
+      return ExitCode.OK;
+    }
+    String id = RunLookup.find(client, run).runId();
+    if (follow) {
+      Duration unlimited = ChronoUnit.FOREVER.getDuration();
+      try (RunFollower follower = new RunFollower(client, id, view::show, unlimited)) {
+        follower.awaitEnd();
+      }
+    } else {
+      LogHistory history = client.runs().logs(id, limit);
+      history.lines().forEach(line -> view.show(new StreamEvent.Log(line)));
+    }
+    return ExitCode.OK;
+  }
+
+  /** Shows the log of the cluster until the stream is refused. */
+  private static void followCluster(TrainyardClient client, LogView view)
+      throws InterruptedException {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    StreamListener listener =
+        event -> {
+          try {
+            view.show(event);
+          } catch (RuntimeException e) {
+            over.completeExceptionally(e);
+          }
+          if (event instanceof StreamEvent.Refused refused) {
+            over.completeExceptionally(refused.why());
+          }
+        };
+    EventStream stream = client.stream(null, listener);
+    try {
+      FutureWait.await(over);
+    } finally {
+      stream.close();
+    }
+  }
+}

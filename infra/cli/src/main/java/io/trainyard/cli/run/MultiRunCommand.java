@@ -1,0 +1,42 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.JsonLinesCommand;
+import io.trainyard.client.RunsClient;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.run.RunView;
+import java.util.List;
+import picocli.CommandLine.Parameters;
+
+/** A command that sends the same request for each given run and prints the new states. */
+abstract class MultiRunCommand extends JsonLinesCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "RUN", arity = "1..*", description = RunLookup.SEVERAL)
+  private List<String> runs;
+
+  MultiRunCommand(CommandContext context) {
+    super(context);
+  }
+
+  /** Sends the request for one run. */
+  abstract RunView send(RunsClient runs, String runId);
+
+  /** Describes the run after the request. */
+  String describe(RunView run) {
+    String state = RunStateText.of(run.state(), run.reason(), context.terminal().style());
+    return "Run " + run.runId() + " is " + state;
+  }
+
+  @Override
+  public Integer call() {
+    TrainyardClient client = context.client();
+    List<String> ids = RunLookup.ids(client, runs);
+    return ForEachRun.run(
+        ids,
+        context.terminal(),
+        id -> {
+          RunView run = send(client.runs(), id);
+          context.terminal().printSentences(json, run, List.of(describe(run)));
+        });
+  }
+}

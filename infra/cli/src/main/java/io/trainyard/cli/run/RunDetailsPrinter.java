@@ -1,0 +1,292 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.HyperparameterText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.Origin;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.search.Trial;
+import io.trainyard.contract.telemetry.LogLine;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the details of a run. */
+final class RunDetailsPrinter {
+  private static final int LABEL_WIDTH = 12;
+
+  private final RunView run;
+  private final TerminalOutput commandOutput;
+  private final TimeFormat timeFormat;
+  private final String dataset;
+  private final List<String> classNames;
+
+  /**
+   * @param dataset the name of its dataset
+   * @param classNames names of the classes of its dataset; may be empty
+   */
+  RunDetailsPrinter(RunView run, CommandContext context, String dataset, List<String> classNames) {
+    this.run = run;
+    this.dataset = dataset;
+    this.classNames = List.copyOf(classNames);
+    this.commandOutput = context.terminal();
+    this.timeFormat = new TimeFormat(context.clock());
+  }
+
+  void print() {
+    identity();
+    settings();
+    RunProgress progress = run.progress();
+    if (progress != null && !run.state().isTerminal()) {
+      progress(progress);
+    }
+    RunResult result = run.result();
+    if (result != null) {
+      result(result);
+    }
+    attempts();
+    lastLines();
+    steering();
+  }
+
+  private void identity() {
+    line("run", run.runId());
+    optional("name", run.name());
+    labelled("state", RunStateText.of(run.state(), run.reason(), commandOutput.style()));
+    RunError error = run.error();
+    if (error != null) {
+      line("error", error.code() + ": " + error.message());
+    }
+    optional("worker", run.worker());
+    Lineage parent = run.parent();
+    if (parent != null) {
+      line("parent", ParentRunText.of(parent));
+    }
+    Trial trial = run.trial();
+    if (trial != null) {
+      line("search", "trial " + trial.number() + " of search " + trial.searchId());
+    }
+    Origin origin = run.origin();
+    if (origin != null) {
+      line(
+          "imported",
+          "trained in cluster %s as run %s; exported %s"
+              .formatted(origin.cluster(), origin.runId(), timeFormat.full(origin.exportedAt())));
+    }
+    if (run.priority() != 0) {
+      line("priority", Integer.toString(run.priority()));
+    }
+    if (run.archived()) {
+      line("archived", "yes");
+    }
+    line("submitted", timeFormat.full(run.submittedAt()));
+    if (run.startedAt() != null) {
+      line("started", timeFormat.full(run.startedAt()));
+    }
+    if (run.endedAt() != null) {
+      line("ended", timeFormat.full(run.endedAt()));
+    }
+  }
+
+  private void settings() {
+    Hyperparameters with = run.hyperparameters();
+    line("model", run.model().name());
+    String id = run.datasetId();
+    line("dataset", dataset + (id == null ? "" : " (" + id + ")"));
+    line(
+        "settings",
+        "%s, batch size %s, learning rate %s, seed %s"
+            .formatted(
+                QuantityFormat.count(with.epochs(), "epoch"),
+                with.batchSize(),
+                QuantityFormat.number(with.learningRate()),
+                with.seed()));
+    if (!with.additional().isEmpty()) {
+      line("also", HyperparameterText.of(with.additional()));
+    }
+    if (!run.tags().isEmpty()) {
+      line("tags", String.join(", ", run.tags()));
+    }
+    String notes = run.notes();
+    if (notes != null) {
+      notes.lines().forEach(note -> line("notes", note));
+    }
+    Checkpoint saved = run.checkpoint();
+    if (saved != null) {
+      checkpoint(saved);
+    }
+  }
+
+  private void checkpoint(Checkpoint saved) {
+    Double accuracy = saved.validationAccuracy();
+    line(
+        "checkpoint",
+        "iteration %s, epoch %s%s, %s, %s"
+            .formatted(
+                QuantityFormat.count(saved.iteration()),
+                saved.epoch(),
+                accuracy == null ? "" : ", validation accuracy " + QuantityFormat.percent(accuracy),
+                QuantityFormat.bytes(saved.bytes()),
+                saved.blobId()));
+  }
+
+  private void progress(RunProgress progress) {
+    Double speed = progress.imagesPerSecond();
+    line(
+        "progress",
+        "%s, epoch %s/%s, iteration %s/%s%s"
+            .formatted(
+                progress.phase(),
+                progress.epoch(),
+                progress.epochs(),
+                QuantityFormat.count(progress.iteration()),
+                QuantityFormat.count(progress.totalIterations()),
+                speed == null ? "" : ", " + QuantityFormat.rate(speed)));
+    RunWorkers workers = progress.workers();
+    workers(workers == null ? null : RunWorkersText.of(workers));
+  }
+
+  private void result(RunResult result) {
+    Double validation = result.validationAccuracy();
+    RunResultText text = new RunResultText(result);
+    line("result", text.accuracy());
+    if (validation != null) {
+      line("validation", QuantityFormat.percent(validation) + " after the " + modelEpoch(result));
+    }
+    LearnedEpochsText.of(run).ifPresent(epochs -> line("epochs", epochs));
+    line("time", text.times());
+    List<WorkerCountChange> workers = result.workers();
+    workers(workers == null ? null : RunWorkersText.of(workers));
+    line("model id", result.modelId());
+    line("size", text.size());
+    commandOutput.print("");
+    new ClassAccuracyText(commandOutput.style(), classNames)
+        .lines(result)
+        .forEach(line -> commandOutput.printWrapped(line, 0));
+    confusion(result.confusion());
+  }
+
+  /** Only runs with several workers have details. */
+  private void workers(@Nullable String details) {
+    Integer count = run.workers();
+    CodedReason limit = run.workerLimit();
+    if (limit != null) {
+      line("workers", (details == null ? "1" : details) + "; " + RunWorkersText.of(limit));
+      return;
+    }
+    optional("workers", details == null && count != null ? count.toString() : details);
+  }
+
+  private static String modelEpoch(RunResult result) {
+    return result.bestEpoch() == null ? "last epoch" : "best epoch, " + result.bestEpoch();
+  }
+
+  private void confusion(List<List<Integer>> counts) {
+    if (counts.isEmpty() || counts.size() > ConfusionText.MOST_CLASSES) {
+      return;
+    }
+    commandOutput.print("");
+    commandOutput.print("Test items by actual class (rows) and predicted class (columns):");
+    ConfusionText.of(counts, classNames).lines(commandOutput.style()).forEach(commandOutput::print);
+  }
+
+  private void attempts() {
+    if (run.attempts().isEmpty()) {
+      return;
+    }
+    Table table =
+        new Table(
+            ">ATTEMPT",
+            "WORKER",
+            "OUTCOME",
+            ">FROM",
+            ">TO",
+            "ASSIGNED",
+            "STARTED",
+            "ENDED",
+            "REASON");
+    for (AttemptView attempt : run.attempts()) {
+      table.row(
+          Integer.toString(attempt.number()),
+          or(attempt.worker(), "-"),
+          attempt.outcome(),
+          iteration(attempt.resumedFrom()),
+          iteration(attempt.lastIteration()),
+          timeFormat.time(attempt.openedAt()),
+          time(attempt.startedAt()),
+          time(attempt.endedAt()),
+          or(attempt.why(), "-"));
+    }
+    commandOutput.print("");
+    commandOutput.print("Attempts, with their first and last iterations:");
+    table.lines(commandOutput.style()).forEach(commandOutput::print);
+  }
+
+  private void lastLines() {
+    RunError error = run.error();
+    List<LogLine> lines = error == null ? null : error.lastLines();
+    if (lines == null || lines.isEmpty()) {
+      return;
+    }
+    commandOutput.print("");
+    commandOutput.print("Last log lines of the last attempt:");
+    lines.forEach(line -> commandOutput.print(LogView.line(timeFormat, line, null)));
+  }
+
+  private void steering() {
+    if (run.steering().isEmpty()) {
+      return;
+    }
+    Table table = new Table("STEERING", "REQUESTED", "OUTCOME");
+    for (Steering steering : run.steering()) {
+      table.row(
+          SteeringText.value(steering),
+          timeFormat.time(steering.requestedAt()),
+          SteeringText.outcome(steering, run));
+    }
+    commandOutput.print("");
+    table.lines(commandOutput.style()).forEach(commandOutput::print);
+  }
+
+  private static String iteration(@Nullable Long number) {
+    return number == null ? "-" : QuantityFormat.count(number);
+  }
+
+  private String time(@Nullable Instant at) {
+    return at == null ? "-" : timeFormat.time(at);
+  }
+
+  private void optional(String label, @Nullable String value) {
+    if (value != null) {
+      line(label, value);
+    }
+  }
+
+  private void line(String label, String value) {
+    labelled(label, Words.safe(value));
+  }
+
+  private void labelled(String label, String styled) {
+    String padded = label + " ".repeat(LABEL_WIDTH - label.length());
+    commandOutput.printWrapped(commandOutput.style().dim(padded) + styled, LABEL_WIDTH);
+  }
+
+  private static String or(@Nullable String value, String otherwise) {
+    return value == null ? otherwise : value;
+  }
+}

@@ -1,0 +1,174 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.EnumNames;
+import io.trainyard.cli.ModelTypeNames;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunList;
+import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunQuery.Archived;
+import io.trainyard.contract.run.RunQuery.Sort;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard runs}: lists the runs. */
+@Command(
+    name = "runs",
+    mixinStandardHelpOptions = true,
+    description = "List the runs.",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard runs",
+      "  trainyard runs --state running --json",
+      "  trainyard runs --tag baseline --model cnn --sort accuracy"
+    })
+public final class RunListCommand extends ClusterCommand {
+  private static final int WIDE_TERMINAL = 110;
+
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      completionCandidates = StateNames.class,
+      description = "Show only runs in this state: ${COMPLETION-CANDIDATES}.")
+  private @Nullable RunState state;
+
+  @Option(
+      names = "--model",
+      paramLabel = "TYPE",
+      completionCandidates = ModelTypeNames.class,
+      description = "Show only runs of this model type: ${COMPLETION-CANDIDATES}.")
+  private @Nullable ModelType model;
+
+  @Option(names = "--tag", paramLabel = "TAG", description = "Show only runs with this tag.")
+  private @Nullable String tag;
+
+  @Option(
+      names = "--search",
+      paramLabel = "TEXT",
+      description = "Show only runs whose id or name contains this text.")
+  private @Nullable String text;
+
+  @Option(names = "--all", description = "Also show archived runs.")
+  private boolean all;
+
+  @Option(
+      names = "--trials",
+      description = "Show the trials of searches, too, instead of one line for each search.")
+  private boolean trials;
+
+  @Option(
+      names = "--sort",
+      paramLabel = "ORDER",
+      defaultValue = "newest",
+      completionCandidates = SortNames.class,
+      description = "The order: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+  private Sort sort = Sort.NEWEST;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      defaultValue = "20",
+      description = "Show at most N runs (default: ${DEFAULT-VALUE}).")
+  private int limit;
+
+  private static final class StateNames extends EnumNames {
+    private static final long serialVersionUID = 1L;
+
+    StateNames() {
+      super(RunState.class);
+    }
+  }
+
+  private static final class SortNames extends EnumNames {
+    private static final long serialVersionUID = 1L;
+
+    SortNames() {
+      super(Sort.class);
+    }
+  }
+
+  public RunListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    ListLimit.check(limit);
+    TrainyardClient client = context.client();
+    RunList runs = client.runs().list(query());
+    List<SearchView> folded = trials || json ? List.of() : searches(client);
+    boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
+    List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
+    RunTable table =
+        RunTable.of(runs.runs(), datasets(client, runs, listed)).with(listed, sort, limit);
+    TerminalOutput output = context.terminal();
+    boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
+    String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
+    output.printList(json, runs, table.table(new TimeFormat(context.clock()), narrow), empty);
+    if (!json) {
+      hints(table.size(), runs.total() + listed.size(), !folded.isEmpty()).forEach(output::print);
+    }
+    return ExitCode.OK;
+  }
+
+  private DatasetNames datasets(TrainyardClient client, RunList runs, List<SearchView> searches) {
+    return json
+        ? DatasetNames.NONE
+        : DatasetNames.load(
+            client.datasets(),
+            Stream.concat(
+                runs.runs().stream().map(RunView::dataset),
+                searches.stream().map(SearchView::dataset)));
+  }
+
+  private static List<String> hints(int shown, long total, boolean hidesTrials) {
+    List<String> hints = new ArrayList<>();
+    if (shown > 0 && total > shown) {
+      hints.add(
+          "These are %d of %s runs; --limit shows more."
+              .formatted(shown, QuantityFormat.count(total)));
+    }
+    if (hidesTrials) {
+      hints.add("The trials of searches are not listed; --trials shows them.");
+    }
+    return hints;
+  }
+
+  private static List<SearchView> searches(TrainyardClient client) {
+    try {
+      return client.searches().list().searches();
+    } catch (TrainyardException e) {
+      if (e.code() == ErrorCode.NOT_FOUND) {
+        // The cluster is older than this program and has no searches.
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  private RunQuery query() {
+    Archived archived = all ? Archived.ALL : Archived.FALSE;
+    return new RunQuery(state, model, tag, text, archived, sort, limit, 0)
+        .withTrials(trials ? null : RunQuery.NO_TRIALS);
+  }
+
+  private boolean isFiltered() {
+    return state != null || model != null || tag != null || text != null;
+  }
+}

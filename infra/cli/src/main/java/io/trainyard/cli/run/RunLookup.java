@@ -1,0 +1,95 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunView;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the run that a user names by its id, {@code last}, its name or the first characters of its
+ * id, in this order. A UsageException lists the runs if several match.
+ */
+public final class RunLookup {
+  public static final String LAST = "last";
+
+  /** Describes a parameter that names a run. */
+  public static final String DESCRIPTION =
+      "A run id or its first characters, a name, or `last` for the newest run.";
+
+  /** Describes a parameter that names several runs. */
+  public static final String SEVERAL =
+      "Run ids or their first characters, names, or `last` for the newest run.";
+
+  private static final int SEARCH_LIMIT = 500;
+  private static final int MAX_LISTED = 5;
+
+  private RunLookup() {}
+
+  public static RunView find(TrainyardClient client, String reference) {
+    RunQuery all = RunQuery.all(SEARCH_LIMIT);
+    // A search submits trials at any time, but `last` is the newest run that a user has submitted.
+    RunQuery query =
+        reference.equals(LAST) ? all.withTrials(RunQuery.NO_TRIALS) : all.with(reference);
+    return pick(reference, client.runs().list(query).runs());
+  }
+
+  /** The ids of the runs that these references name, without duplicates. */
+  public static List<String> ids(TrainyardClient client, List<String> references) {
+    return references.stream()
+        .map(reference -> find(client, reference).runId())
+        .distinct()
+        .toList();
+  }
+
+  /** The run that the reference names; the runs must be sorted from new to old. */
+  static RunView pick(String reference, List<RunView> runs) {
+    List<RunView> byId = runs.stream().filter(run -> run.runId().equals(reference)).toList();
+    if (!byId.isEmpty()) {
+      return byId.get(0);
+    }
+    if (reference.equals(LAST)) {
+      return runs.stream()
+          .findFirst()
+          .orElseThrow(
+              () -> missing("There are no runs yet. Start one with `trainyard train cnn`."));
+    }
+    List<RunView> byName = runs.stream().filter(run -> reference.equals(run.name())).toList();
+    List<RunView> fitting =
+        byName.isEmpty()
+            ? runs.stream().filter(run -> run.runId().startsWith(reference)).toList()
+            : byName;
+    return only(reference, fitting);
+  }
+
+  private static RunView only(String reference, List<RunView> fitting) {
+    if (fitting.isEmpty()) {
+      throw missing(
+          "There is no run \"" + Words.printable(reference) + "\". See `trainyard runs`.");
+    }
+    if (fitting.size() > 1) {
+      String some =
+          fitting.stream()
+              .limit(MAX_LISTED)
+              .map(RunLookup::described)
+              .collect(Collectors.joining(", "));
+      String more = fitting.size() > MAX_LISTED ? ", ..." : "";
+      throw new UsageException(
+          "\"" + Words.printable(reference) + "\" matches several runs: " + some + more + ".");
+    }
+    return fitting.get(0);
+  }
+
+  private static String described(RunView run) {
+    String name = run.name();
+    return run.runId() + (name == null ? "" : " (" + Words.printable(name) + ")");
+  }
+
+  private static TrainyardException missing(String sentence) {
+    return new TrainyardException(ErrorCode.RUN_NOT_FOUND, sentence);
+  }
+}

@@ -1,0 +1,43 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.client.RunsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.RunView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard name}: renames a run. */
+@Command(
+    name = "name",
+    mixinStandardHelpOptions = true,
+    description = "Give a run a new name; \"\" removes the name.",
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard name last \"wide, slow\"")
+public final class RunNameCommand extends SingleRunCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(index = "1", paramLabel = "NAME", description = "One line of up to 80 characters.")
+  private String name;
+
+  public RunNameCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  void check() {
+    validRequest(() -> AnnotateRequest.named(name));
+  }
+
+  @Override
+  RunView send(RunsClient runs, RunView known) {
+    return runs.annotate(known.runId(), AnnotateRequest.named(name));
+  }
+
+  @Override
+  String describe(RunView run) {
+    return run.name() == null
+        ? "Run " + run.runId() + " has no name."
+        : "Run " + run.runId() + " has the name " + Words.safe(run.name()) + ".";
+  }
+}

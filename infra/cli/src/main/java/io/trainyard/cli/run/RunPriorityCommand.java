@@ -1,0 +1,48 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.client.RunsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.PriorityRequest;
+import io.trainyard.contract.run.RunView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard priority}: changes the place of a run in the queue. */
+@Command(
+    name = "priority",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Set the priority of a run in the queue.",
+      "Runs with a higher priority start first. Runs with the same priority start in the order of"
+          + " their submission."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard priority 3f2a 10", "  trainyard priority last -5"})
+public final class RunPriorityCommand extends SingleRunCommand {
+  @Parameters(
+      index = "1",
+      paramLabel = "N",
+      description = "A number from -100 to 100; runs have 0 by default.")
+  private int priority;
+
+  public RunPriorityCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  void check() {
+    validRequest(() -> new PriorityRequest(priority));
+  }
+
+  @Override
+  RunView send(RunsClient runs, RunView known) {
+    return runs.prioritize(known.runId(), priority);
+  }
+
+  @Override
+  String describe(RunView run) {
+    return "Run %s has priority %s; it is %s: %s"
+        .formatted(run.runId(), run.priority(), run.state(), Words.safe(run.reason()));
+  }
+}

@@ -1,0 +1,131 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunQuery.Sort;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A table of runs, in which a search can stand for its trials. */
+final class RunTable {
+  private static final int PRIORITY_COLUMN = 4;
+
+  private final List<Row> rows;
+  private final DatasetNames datasets;
+
+  private record Row(Instant submittedAt, int priority, List<String> cells) {}
+
+  private RunTable(List<Row> rows, DatasetNames datasets) {
+    this.rows = rows;
+    this.datasets = datasets;
+  }
+
+  static RunTable of(List<RunView> runs, DatasetNames datasets) {
+    return new RunTable(runs.stream().map(run -> row(run, datasets)).toList(), datasets);
+  }
+
+  /** Inserts the searches into a list that is sorted by the time of submission. */
+  RunTable with(List<SearchView> searches, Sort order, int limit) {
+    if (searches.isEmpty()) {
+      return this;
+    }
+    Comparator<Row> oldestFirst = Comparator.comparing(Row::submittedAt);
+    return new RunTable(
+        Stream.concat(rows.stream(), searches.stream().map(this::row))
+            .sorted(order == Sort.NEWEST ? oldestFirst.reversed() : oldestFirst)
+            .limit(limit)
+            .toList(),
+        datasets);
+  }
+
+  int size() {
+    return rows.size();
+  }
+
+  /** The table has a column for priorities only if a run has another priority than 0. */
+  Table table(TimeFormat timeFormat, boolean narrow) {
+    boolean priorities = rows.stream().anyMatch(row -> row.priority() != 0);
+    List<String> titles =
+        new ArrayList<>(List.of("RUN", "~NAME", "MODEL", "~DATASET", "STATE", "~PROGRESS"));
+    titles.add(narrow ? "AGE" : "SUBMITTED");
+    if (priorities) {
+      titles.add(PRIORITY_COLUMN, ">PRIORITY");
+    }
+    Table table = new Table(titles.toArray(String[]::new));
+    for (Row row : rows) {
+      List<String> cells = new ArrayList<>(row.cells());
+      Instant submitted = row.submittedAt();
+      cells.add(
+          narrow
+              ? timeFormat.age(submitted)
+              : timeFormat.ago(submitted) + ", " + timeFormat.time(submitted));
+      if (priorities) {
+        cells.add(PRIORITY_COLUMN, Integer.toString(row.priority()));
+      }
+      table.row(cells.toArray(String[]::new));
+    }
+    return table;
+  }
+
+  private Row row(SearchView search) {
+    String name = search.name();
+    Double best = search.bestAccuracy();
+    String trials = "search, " + search.endedTrials() + "/" + search.runs() + " trials";
+    return new Row(
+        search.submittedAt(),
+        0,
+        List.of(
+            search.searchId(),
+            name == null ? "-" : name,
+            search.model().name(),
+            datasets.of(search.dataset(), null),
+            search.state().name(),
+            best == null ? trials : trials + ", best " + QuantityFormat.percent(best)));
+  }
+
+  private static Row row(RunView run, DatasetNames datasets) {
+    String name = run.name();
+    String progress = progress(run);
+    if (run.archived()) {
+      progress = progress.equals("-") ? "archived" : progress + ", archived";
+    }
+    return new Row(
+        run.submittedAt(),
+        run.priority(),
+        List.of(
+            run.runId(),
+            name == null ? "-" : name,
+            run.model().name(),
+            datasets.of(run),
+            run.state().name(),
+            progress));
+  }
+
+  private static String progress(RunView run) {
+    RunResult result = run.result();
+    if (result != null) {
+      return QuantityFormat.percent(result.testAccuracy()) + " accuracy";
+    }
+    RunProgress progress = run.progress();
+    if (progress != null && !run.state().isTerminal()) {
+      String attempt = run.attempt() > 1 ? ", attempt " + run.attempt() : "";
+      return "epoch " + progress.epoch() + "/" + progress.epochs() + attempt;
+    }
+    Checkpoint saved = run.checkpoint();
+    if (run.state() == RunState.PAUSED && saved != null) {
+      return "at iteration " + QuantityFormat.count(saved.iteration());
+    }
+    return run.state() == RunState.QUEUED ? run.reason() : "-";
+  }
+}

@@ -1,0 +1,68 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.client.RunsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.RunView;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard tag}: adds, removes or lists the tags of a run. */
+@Command(
+    name = "tag",
+    mixinStandardHelpOptions = true,
+    description = "Add tags to a run (TAG or +TAG), remove tags (-TAG), or list them.",
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard tag last +baseline -draft slow", "  trainyard tag 3f2a"})
+public final class RunTagCommand extends SingleRunCommand {
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "[+|-]TAG",
+      description =
+          "Tags to add or remove, in this order. Without any, the command lists the tags. To remove a"
+              + " tag that starts with h or V, write -- first: `trainyard tag last -- -hard`.")
+  private List<String> changes = new ArrayList<>();
+
+  public RunTagCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  void check() {
+    validRequest(() -> AnnotateRequest.tags(changes.stream().map(RunTagCommand::tag).toList()));
+  }
+
+  @Override
+  RunView send(RunsClient runs, RunView known) {
+    if (changes.isEmpty()) {
+      return known;
+    }
+    Set<String> tags = new LinkedHashSet<>(known.tags());
+    for (String change : changes) {
+      if (change.startsWith("-")) {
+        tags.remove(tag(change));
+      } else {
+        tags.add(tag(change));
+      }
+    }
+    List<String> wanted = tags.stream().toList();
+    return runs.annotate(known.runId(), validRequest(() -> AnnotateRequest.tags(wanted)));
+  }
+
+  @Override
+  String describe(RunView run) {
+    return run.tags().isEmpty()
+        ? "Run " + run.runId() + " has no tags."
+        : "Run " + run.runId() + ": " + Words.safe(String.join(", ", run.tags()));
+  }
+
+  private static String tag(String change) {
+    return change.startsWith("+") || change.startsWith("-") ? change.substring(1) : change;
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.RunsClient;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard steer}: changes hyperparameters of a run during its training. */
+@Command(
+    name = "steer",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Change the learning rate or the number of epochs of a run that has not ended.",
+      "`trainyard show` lists the iteration after which each change took effect."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard steer last --learning-rate 0.0002", "  trainyard steer 3f2a --epochs 8"})
+public final class SteerCommand extends SingleRunCommand {
+  @Option(
+      names = "--learning-rate",
+      paramLabel = "RATE",
+      description = "The learning rate from the next iteration on.")
+  private @Nullable Double learningRate;
+
+  @Option(
+      names = "--epochs",
+      paramLabel = "N",
+      description = {
+        "The total number of epochs, at least those that have begun.",
+        "The run always finishes its current epoch."
+      })
+  private @Nullable Integer epochs;
+
+  public SteerCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  void check() {
+    if (learningRate == null && epochs == null) {
+      throw new UsageException("Give --learning-rate, --epochs or both.");
+    }
+    validRequest(this::wanted);
+    if (learningRate != null) {
+      LearningRateWarning.print(learningRate, context.terminal());
+    }
+  }
+
+  @Override
+  RunView send(RunsClient runs, RunView known) {
+    return runs.steer(known.runId(), wanted());
+  }
+
+  @Override
+  String describe(RunView run) {
+    String pending =
+        run.steering().stream()
+            .filter(steering -> SteeringText.isLatest(steering, run))
+            .filter(steering -> !steering.applied())
+            .map(SteeringText::value)
+            .collect(Collectors.joining(" and "));
+    return "Requested for run " + run.runId() + ": " + pending + ".";
+  }
+
+  private SteerRequest wanted() {
+    return new SteerRequest(learningRate, epochs);
+  }
+}

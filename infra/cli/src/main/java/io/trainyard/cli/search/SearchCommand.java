@@ -1,0 +1,124 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.train.DatasetPreparation;
+import io.trainyard.cli.train.InterruptionNotice;
+import io.trainyard.cli.train.PreparationView;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchView;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code trainyard search}: searches for good hyperparameters, and groups the commands for
+ * searches.
+ */
+@Command(
+    name = "search",
+    mixinStandardHelpOptions = true,
+    customSynopsis = {
+      "trainyard search TYPE --set KEY=VALUES [--set KEY=VALUES]... [OPTIONS]",
+      "       trainyard search COMMAND"
+    },
+    description = {
+      "Search for the hyperparameters with the best validation accuracy.",
+      "A search submits runs with different hyperparameters. These trials use all free workers. Other"
+          + " runs go first. Ctrl+C ends this display only; the search continues.",
+      "At the end, the best model gets the label best-NAME if the search has a name.",
+      "The trials have the defaults below, but `--epochs` is at least 9 by default. The seed also"
+          + " determines which values the search tries."
+    },
+    commandListHeading = "%nCommands:%n",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard search cnn --set learning-rate=0.0001..0.01 --set dropout=0,0.2,0.5",
+      "  trainyard search mlp --dataset titanic --set units=64,32/128 --method grid",
+      "  trainyard search cnn --set learning-rate=0.0001..0.01 --minutes 60 --detach",
+      "  trainyard search show last"
+    })
+public final class SearchCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @Mixin private final SearchOptions options = new SearchOptions();
+
+  @Option(
+      names = "--detach",
+      description = "Exit as soon as the cluster has accepted the search, instead of following it.")
+  private boolean detach;
+
+  @Option(
+      names = "--json",
+      description = "Print JSON, one object per line, for each change of a trial.")
+  private boolean json;
+
+  private SearchCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  public static CommandLine with(CommandContext context) {
+    SearchCommand command = new SearchCommand(context);
+    CommandLine line = new CommandLine(command);
+    command.options.addHyperparameters(line.getCommandSpec());
+    return line.addSubcommand(new SearchListCommand(context))
+        .addSubcommand(new SearchShowCommand(context))
+        .addSubcommand(new SearchPauseCommand(context))
+        .addSubcommand(new SearchResumeCommand(context))
+        .addSubcommand(new SearchCancelCommand(context))
+        .addSubcommand(new SearchRemoveCommand(context));
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    SearchRequest wanted = options.checkedRequest();
+    TerminalOutput output = context.terminal();
+    LearningRateWarning.print(wanted.highestLearningRate(), output);
+    boolean showsBar = output.interactive() && !json;
+    try (InterruptionNotice notice = InterruptionNotice.install(output, showsBar, "search")) {
+      TrainyardClient client =
+          context.cluster().ensureUp(json ? output.errorConsole() : output.console());
+      SearchView search = submit(client, wanted);
+      List<String> hints = hints(search);
+      notice.submitted("Search " + search.searchId() + " continues.", hints);
+      SearchProgressView view =
+          json
+              ? new SearchJsonLines(output)
+              : new SearchProgressText(
+                  output,
+                  dataset ->
+                      DatasetNames.load(client.datasets(), Stream.of(dataset)).of(dataset, null));
+      view.submitted(search);
+      if (detach) {
+        if (!json) {
+          hints.forEach(output::print);
+        }
+        return ExitCode.OK;
+      }
+      SearchView ended = new SearchFollower(client.searches()).awaitEnd(search, view::changed);
+      view.ended(ended);
+      return ended.bestRunId() == null ? ExitCode.SOFTWARE : ExitCode.OK;
+    }
+  }
+
+  private SearchView submit(TrainyardClient client, SearchRequest wanted)
+      throws InterruptedException {
+    PreparationView view = PreparationView.of(context.terminal(), json);
+    String dataset = new DatasetPreparation(client.datasets(), view).prepare(wanted.dataset());
+    return client.searches().submit(options.request(dataset));
+  }
+
+  private static List<String> hints(SearchView search) {
+    return List.of(
+        "To see its trials: trainyard search show " + search.searchId(),
+        "To cancel it: trainyard search cancel " + search.searchId());
+  }
+}

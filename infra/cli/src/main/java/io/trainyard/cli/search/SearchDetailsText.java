@@ -1,0 +1,60 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.text.HyperparameterText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.search.TrialView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Describes the plan and the outcome of a search. */
+final class SearchDetailsText {
+  private SearchDetailsText() {}
+
+  /** Such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
+  static String plan(SearchView search) {
+    Integer minutes = search.minutes();
+    return "%s, %s of up to %s%s"
+        .formatted(
+            search.method().name().toLowerCase(Locale.ROOT),
+            QuantityFormat.count(search.runs(), "trial"),
+            QuantityFormat.count(search.epochs(), "epoch"),
+            minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));
+  }
+
+  /** Such as {@code learning rate 0.0001..0.01; dropout 0,0.2,0.5}. */
+  static String space(SearchView search) {
+    return Words.safe(
+        search.space().entrySet().stream()
+            .map(entry -> HyperparameterText.name(entry.getKey()) + " " + entry.getValue())
+            .collect(Collectors.joining("; ")));
+  }
+
+  static Optional<TrialView> best(SearchView search) {
+    return search.trials().stream()
+        .filter(trial -> trial.runId().equals(search.bestRunId()))
+        .findFirst();
+  }
+
+  /** The label of the best model, and the command that repeats the best trial. */
+  static List<String> outcome(SearchView search) {
+    List<String> lines = new ArrayList<>();
+    if (search.label() != null) {
+      lines.add("The best model has the label " + Words.safe(search.label()) + ".");
+    }
+    if (search.command() != null) {
+      // A trial that failed or was stopped can have a higher accuracy in the table.
+      String trial =
+          best(search)
+              .map(best -> "trial " + best.number() + ", the best one")
+              .orElse("the best trial");
+      lines.add("To repeat " + trial + ":");
+      lines.add("  " + Words.safe(search.command()));
+    }
+    return lines;
+  }
+}

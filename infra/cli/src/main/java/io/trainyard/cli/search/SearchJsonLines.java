@@ -1,0 +1,38 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.search.TrialView;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Prints one JSON object per event; the last is the search with all trials. */
+final class SearchJsonLines implements SearchProgressView {
+  private final TerminalOutput output;
+  private final StreamEventJsonLines json = new StreamEventJsonLines();
+  private final Set<TrialView> printed = new HashSet<>();
+
+  SearchJsonLines(TerminalOutput output) {
+    this.output = output;
+  }
+
+  @Override
+  public void submitted(SearchView search) {
+    output.printJson(json.named("submitted", search));
+  }
+
+  @Override
+  public void changed(SearchView now) {
+    for (TrialView trial : now.trials()) {
+      if (printed.add(trial)) {
+        output.printJson(json.named("trial", trial));
+      }
+    }
+  }
+
+  @Override
+  public void ended(SearchView search) {
+    output.printJson(json.named("finished", search));
+  }
+}

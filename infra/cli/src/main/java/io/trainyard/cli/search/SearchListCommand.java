@@ -1,0 +1,58 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.search.SearchList;
+import io.trainyard.contract.search.SearchView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/** {@code trainyard search list}: lists the searches. */
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = "List the searches, newest first.")
+public final class SearchListCommand extends ClusterCommand {
+  public SearchListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    TrainyardClient client = context.client();
+    SearchList searches = client.searches().list();
+    DatasetNames datasets =
+        json
+            ? DatasetNames.NONE
+            : DatasetNames.load(
+                client.datasets(), searches.searches().stream().map(SearchView::dataset));
+    String empty = "There are no searches yet. See `trainyard search --help`.";
+    context.terminal().printList(json, searches, table(searches, datasets), empty);
+    return ExitCode.OK;
+  }
+
+  private Table table(SearchList searches, DatasetNames datasets) {
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    Table table =
+        new Table("SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST", "AGE");
+    for (SearchView search : searches.searches()) {
+      String name = search.name();
+      Double best = search.bestAccuracy();
+      table.row(
+          "%.10s".formatted(search.searchId()),
+          name == null ? "-" : name,
+          search.model().name(),
+          datasets.of(search.dataset(), null),
+          search.state().name(),
+          search.endedTrials() + "/" + search.runs(),
+          best == null ? "-" : QuantityFormat.percent(best),
+          timeFormat.age(search.submittedAt()));
+    }
+    return table;
+  }
+}

@@ -1,0 +1,31 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.run.RunLookup;
+import io.trainyard.client.SearchesClient;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.search.SearchView;
+
+/** Finds the search that a user names. */
+final class SearchLookup {
+  static final String DESCRIPTION =
+      "A search id or its first characters, a name, or `last` for the newest search.";
+
+  private SearchLookup() {}
+
+  /** The search with its trials. */
+  static SearchView find(SearchesClient searches, String reference) {
+    return searches.find(reference.equals(RunLookup.LAST) ? newest(searches) : reference);
+  }
+
+  private static String newest(SearchesClient searches) {
+    return searches.list().searches().stream()
+        .findFirst()
+        .map(SearchView::searchId)
+        .orElseThrow(
+            () ->
+                new TrainyardException(
+                    ErrorCode.SEARCH_NOT_FOUND,
+                    "There are no searches yet. See `trainyard search --help`."));
+  }
+}

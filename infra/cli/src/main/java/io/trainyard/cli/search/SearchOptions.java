@@ -1,0 +1,125 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.ModelTypeNames;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.train.HyperparameterOptions;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.search.SearchMethod;
+import io.trainyard.contract.search.SearchRequest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What a new search varies, and what all of its trials have in common. */
+final class SearchOptions {
+  /** Optional for the parser only, because {@code search list} and the like do not need it. */
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "TYPE",
+      completionCandidates = ModelTypeNames.class,
+      description = "The model type:%n${bundle:types}")
+  private @Nullable String model;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUES",
+      description =
+          "A hyperparameter to vary, with a range (learning-rate=0.0001..0.01) or several values"
+              + " (dropout=0,0.2,0.5). A slash separates lists (units=64,32/128). You can repeat"
+              + " this option.")
+  private List<String> varied = List.of();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "The number of trials (default: 20; for a grid, all combinations).")
+  private @Nullable Integer runs;
+
+  @Option(
+      names = "--minutes",
+      paramLabel = "N",
+      description =
+          "After this time, start no more trials and end the running ones after their current epoch"
+              + " (default: no limit).")
+  private @Nullable Integer minutes;
+
+  @Option(
+      names = "--method",
+      paramLabel = "asha|random|grid",
+      description =
+          "How to choose the trials: asha tries random values and stops the worse trials early,"
+              + " random lets all of them finish, and grid tries all combinations (default: asha).")
+  private @Nullable SearchMethod method;
+
+  @Option(
+      names = "--dataset",
+      paramLabel = "DATASET",
+      description =
+          "The dataset to train on (default: mnist, which is stored when it is first used).")
+  private @Nullable String dataset;
+
+  @Option(names = "--name", paramLabel = "NAME", description = "A name for the search.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--tags",
+      paramLabel = "TAG",
+      split = ",",
+      description = "Tags for all trials, by which you can filter runs.")
+  private @Nullable List<String> tags;
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "The number of workers that train a trial together (default: 1).")
+  private @Nullable Integer workers;
+
+  private final HyperparameterOptions hyperparameters = new HyperparameterOptions();
+
+  /** Adds the options that the catalog of hyperparameters describes. */
+  void addHyperparameters(CommandSpec command) {
+    hyperparameters.addTo(command);
+  }
+
+  /** The request; a UsageException names what is wrong for every dataset. */
+  SearchRequest checkedRequest() {
+    try {
+      SearchRequest request = request(dataset);
+      var unused = request.toSpec(null);
+      return request;
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+  }
+
+  SearchRequest request(@Nullable String datasetToUse) {
+    if (model == null) {
+      throw new UsageException(
+          "Give the model type: " + Words.all(new ModelTypeNames(), "or") + ".");
+    }
+    TaskRequest common = hyperparameters.request(datasetToUse, workers, name, tags, null);
+    return new SearchRequest(model, space(), runs, minutes, method, common);
+  }
+
+  private Map<String, String> space() {
+    Map<String, String> space = new LinkedHashMap<>();
+    for (String one : varied) {
+      int sign = one.indexOf('=');
+      if (sign < 1) {
+        throw new UsageException("--set must be KEY=VALUES, not \"" + Words.printable(one) + "\".");
+      }
+      String key = one.substring(0, sign);
+      if (space.put(key, one.substring(sign + 1)) != null) {
+        throw new UsageException(Words.printable(key) + " is given twice.");
+      }
+    }
+    return space;
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.client.SearchesClient;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard search rm}: removes a search that has ended. */
+@Command(
+    name = "rm",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Delete a search that has ended, and its trials with their models.",
+      "This cannot be undone. Trials whose model has a label stay as ordinary runs."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard search rm last")
+public final class SearchRemoveCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
+  private String search;
+
+  public SearchRemoveCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    SearchesClient searches = context.client().searches();
+    String id = SearchLookup.find(searches, search).searchId();
+    searches.remove(id);
+    context.terminal().print("Search " + id + " was removed.");
+    return ExitCode.OK;
+  }
+}

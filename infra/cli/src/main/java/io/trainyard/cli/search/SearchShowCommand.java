@@ -1,0 +1,87 @@
+package io.trainyard.cli.search;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.search.SearchView;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard search show}: shows a search and its trials. */
+@Command(
+    name = "show",
+    mixinStandardHelpOptions = true,
+    description = "Show a search and its trials, with the highest validation accuracy first.",
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard search show last", "  trainyard search show flowers --json"})
+public final class SearchShowCommand extends ClusterCommand {
+  private static final int LABEL_WIDTH = 11;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
+  private String search;
+
+  public SearchShowCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    SearchView view = SearchLookup.find(context.client().searches(), search);
+    if (json) {
+      context.terminal().printJson(view);
+    } else {
+      print(view);
+    }
+    return ExitCode.OK;
+  }
+
+  private void print(SearchView view) {
+    TerminalOutput output = context.terminal();
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    line("search", view.searchId());
+    line("name", view.name());
+    output.printWrapped(
+        label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()),
+        LABEL_WIDTH);
+    line("model", view.model().name());
+    line(
+        "dataset",
+        DatasetNames.load(context.client().datasets(), Stream.of(view.dataset()))
+            .of(view.dataset(), null));
+    line("plan", SearchDetailsText.plan(view));
+    line("varies", SearchDetailsText.space(view));
+    line(
+        "trials",
+        "%s of %s have ended, %s in total"
+            .formatted(
+                view.endedTrials(),
+                view.runs(),
+                QuantityFormat.count(view.epochsTrained(), "epoch")));
+    line("submitted", timeFormat.full(view.submittedAt()));
+    line("ended", view.endedAt() == null ? null : timeFormat.full(view.endedAt()));
+    if (!view.trials().isEmpty()) {
+      output.print("");
+      TrialTable.lines(TrialTable.ranked(view.trials()), output).forEach(output::print);
+      output.print("");
+    }
+    SearchDetailsText.outcome(view).forEach(output::print);
+  }
+
+  private void line(String label, @Nullable String value) {
+    if (value != null) {
+      context.terminal().printWrapped(label(label) + Words.safe(value), LABEL_WIDTH);
+    }
+  }
+
+  private String label(String label) {
+    return context.terminal().style().dim(label + " ".repeat(LABEL_WIDTH - label.length()));
+  }
+}

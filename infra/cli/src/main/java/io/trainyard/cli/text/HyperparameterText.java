@@ -1,0 +1,49 @@
+package io.trainyard.cli.text;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Formats the values of hyperparameters that a map holds by key. */
+public final class HyperparameterText {
+  private HyperparameterText() {}
+
+  /** Such as {@code dropout 0.2; units 64,32}; empty without values. */
+  public static String of(Map<String, Object> values) {
+    return values.entrySet().stream()
+        .map(entry -> name(entry.getKey()) + " " + value(entry.getKey(), entry.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Such as {@code --dropout 0.2 --units 64,32}. */
+  public static String options(Map<String, Object> values) {
+    return HyperparameterCatalog.all().stream()
+        .flatMap(
+            known ->
+                Optional.ofNullable(values.get(known.key()))
+                    .map(value -> known.option() + " " + value(known.key(), value))
+                    .stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Such as {@code learning rate}. A newer cluster may have keys that this program lacks. */
+  public static String name(String key) {
+    return HyperparameterCatalog.find(key)
+        .map(known -> known.label(Locale.ROOT).toLowerCase(Locale.ROOT))
+        .orElse(key);
+  }
+
+  /** The value as a user types it. */
+  public static String value(String key, Object value) {
+    return HyperparameterCatalog.find(key)
+        .map(known -> value(known, value))
+        .orElseGet(value::toString);
+  }
+
+  private static <T> String value(HyperparameterDefinition<T> known, Object value) {
+    return known.type().fromJson(value).map(known.type()::toText).orElseGet(value::toString);
+  }
+}

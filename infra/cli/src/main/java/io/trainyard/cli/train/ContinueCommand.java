@@ -1,0 +1,71 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.run.RunLookup;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ContinueRequest;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard continue}: trains the model of a finished run for more epochs. */
+@Command(
+    name = "continue",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Create a run that continues the training of an ended run for more epochs.",
+      "It starts from the last network of the ended run, or from its newest checkpoint if that run"
+          + " did not succeed."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard continue last --epochs 3",
+      "  trainyard continue last --epochs 10 --from best"
+    })
+public final class ContinueCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  private String run;
+
+  @Option(
+      names = "--epochs",
+      paramLabel = "N",
+      required = true,
+      description = "The number of additional epochs.")
+  private int epochs;
+
+  @Option(
+      names = "--from",
+      paramLabel = "last|best",
+      description =
+          "The network to start from: last, or best for the epoch with the best validation accuracy"
+              + " (default: last).")
+  private @Nullable String from;
+
+  @Mixin private final FollowOptions how = new FollowOptions();
+
+  public ContinueCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    ContinueRequest request = checked();
+    return new SubmitAndFollow(context, how)
+        .run((client, view) -> client.runs().proceed(RunLookup.find(client, run).runId(), request));
+  }
+
+  private ContinueRequest checked() {
+    try {
+      return new ContinueRequest(epochs, from);
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+  }
+}

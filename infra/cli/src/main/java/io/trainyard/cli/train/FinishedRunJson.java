@@ -1,0 +1,65 @@
+package io.trainyard.cli.train;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last line of {@code train --json}.
+ *
+ * @param event always {@code finished}
+ * @param epochs trained epochs, or the requested epochs if the run did not succeed
+ * @param attempts number of attempts
+ * @param error the reason why the run did not succeed; omitted if it succeeded
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonPropertyOrder({
+  "event",
+  "runId",
+  "state",
+  "model",
+  "epochs",
+  "attempts",
+  "testAccuracy",
+  "imagesPerSecond",
+  "modelId",
+  "error"
+})
+record FinishedRunJson(
+    String event,
+    String runId,
+    RunState state,
+    ModelType model,
+    int epochs,
+    int attempts,
+    @Nullable Double testAccuracy,
+    @Nullable Double imagesPerSecond,
+    @Nullable String modelId,
+    @Nullable RunError error) {
+
+  static FinishedRunJson of(RunView run) {
+    RunResult result = run.result();
+    boolean succeeded = run.state() == RunState.SUCCEEDED && result != null;
+    return new FinishedRunJson(
+        "finished",
+        run.runId(),
+        run.state(),
+        run.model(),
+        result == null ? run.hyperparameters().epochs() : result.epochs(),
+        run.attempt(),
+        result == null ? null : result.testAccuracy(),
+        result == null ? null : result.imagesPerSecond(),
+        result == null ? null : result.modelId(),
+        succeeded ? null : errorOf(run));
+  }
+
+  private static RunError errorOf(RunView run) {
+    RunError error = run.error();
+    return error == null ? new RunError(run.state().name(), run.reason()) : error;
+  }
+}

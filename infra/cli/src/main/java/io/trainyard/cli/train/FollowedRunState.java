@@ -1,0 +1,169 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.run.RunWorkersText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.stream.RunChange;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.telemetry.Metric;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a run that follows from its events. Metrics of an earlier attempt change nothing.
+ * Immutable.
+ *
+ * @param epoch 0 before the first iteration, like {@code iteration}
+ * @param loss of a recent batch
+ * @param validationAccuracy of the last complete epoch, 0 to 1
+ * @param workers those that learn the run together; null if it is one
+ */
+record FollowedRunState(
+    int batchSize,
+    RunState state,
+    String reason,
+    int attempt,
+    int epoch,
+    int epochs,
+    long iteration,
+    long totalIterations,
+    @Nullable Double loss,
+    @Nullable Double validationAccuracy,
+    double imagesPerSecond,
+    @Nullable RunWorkers workers) {
+
+  /** The state before the first event; the live stream replays all events of the run. */
+  static FollowedRunState of(RunView run) {
+    return new FollowedRunState(
+        run.hyperparameters().batchSize(),
+        RunState.QUEUED,
+        run.state() == RunState.QUEUED ? run.reason() : "",
+        0,
+        0,
+        run.hyperparameters().epochs(),
+        0,
+        0,
+        null,
+        null,
+        0,
+        null);
+  }
+
+  FollowedRunState after(StreamEvent event) {
+    if (event instanceof StreamEvent.Change change) {
+      return entered(change.change());
+    }
+    if (event instanceof StreamEvent.Point point && point.metric().attempt() >= attempt) {
+      FollowedRunState current = inAttempt(point.metric().attempt());
+      return point.metric() instanceof Metric.Iteration iteration
+          ? current.at(iteration)
+          : current.at((Metric.Epoch) point.metric());
+    }
+    return this;
+  }
+
+  /** The speed, with the number of workers if there are several. */
+  String speed() {
+    return QuantityFormat.rate(imagesPerSecond)
+        + (workers == null ? "" : " on " + workers.count() + " workers");
+  }
+
+  /** What each of several workers contributes, and the time that goes into exchanging. */
+  Optional<String> contributions() {
+    return Optional.ofNullable(workers)
+        .filter(known -> !known.speeds().isEmpty())
+        .map(RunWorkersText::brief);
+  }
+
+  /** Remaining training time at the current speed; empty while the speed is unknown. */
+  Optional<Duration> timeLeft() {
+    if (imagesPerSecond <= 0 || totalIterations <= 0) {
+      return Optional.empty();
+    }
+    double items = (double) (totalIterations - iteration) * batchSize;
+    return Optional.of(Duration.ofSeconds(Math.round(items / imagesPerSecond)));
+  }
+
+  /** Share of completed iterations, 0 to 1. */
+  double share() {
+    return totalIterations <= 0 ? 0 : Math.min(1, (double) iteration / totalIterations);
+  }
+
+  private FollowedRunState entered(RunChange to) {
+    FollowedRunState current = inAttempt(Math.max(attempt, to.attempt()));
+    return new FollowedRunState(
+        batchSize,
+        to.state(),
+        Objects.requireNonNullElse(to.reason(), ""),
+        current.attempt,
+        current.epoch,
+        epochs,
+        current.iteration,
+        totalIterations,
+        current.loss,
+        current.validationAccuracy,
+        current.imagesPerSecond,
+        current.workers);
+  }
+
+  private FollowedRunState inAttempt(int number) {
+    return number == attempt
+        ? this
+        : new FollowedRunState(
+            batchSize, state, reason, number, 0, epochs, 0, totalIterations, null, null, 0, null);
+  }
+
+  private FollowedRunState at(Metric.Iteration point) {
+    return new FollowedRunState(
+        batchSize,
+        state,
+        reason,
+        attempt,
+        point.epoch(),
+        point.epochs(),
+        point.iteration(),
+        point.totalIterations(),
+        point.loss(),
+        validationAccuracy,
+        smoothed(point.imagesPerSecond()),
+        workersAt(point));
+  }
+
+  /** Only some metrics have the contributions. */
+  private @Nullable RunWorkers workersAt(Metric.Iteration point) {
+    Integer count = point.workers();
+    if (count == null || point.contributions() != null) {
+      return point.contributions();
+    }
+    return workers != null && workers.count() == count
+        ? workers
+        : new RunWorkers(count, 0, List.of());
+  }
+
+  private FollowedRunState at(Metric.Epoch point) {
+    return new FollowedRunState(
+        batchSize,
+        state,
+        reason,
+        attempt,
+        point.epoch(),
+        point.epochs(),
+        point.iteration(),
+        // A run that stops early ends before the total that its last iterations stated.
+        point.epoch() == point.epochs() ? point.iteration() : totalIterations,
+        point.trainLoss(),
+        point.validationAccuracy(),
+        imagesPerSecond,
+        workers);
+  }
+
+  /** A moving average that gives the newest value a weight of one third. */
+  private double smoothed(double newest) {
+    return imagesPerSecond <= 0 ? newest : imagesPerSecond + (newest - imagesPerSecond) / 3;
+  }
+}

@@ -1,0 +1,113 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterDefinition.Group;
+import io.trainyard.contract.run.HyperparameterType.Choice;
+import io.trainyard.contract.run.HyperparameterType.Switch;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.ListResourceBundle;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The options of a command for all hyperparameters of {@link HyperparameterCatalog}. The help of
+ * the command lists each group under its own heading.
+ */
+public final class HyperparameterOptions {
+  private final Map<HyperparameterDefinition<?>, OptionSpec> options = new LinkedHashMap<>();
+
+  public HyperparameterOptions() {
+    HyperparameterCatalog.all()
+        .forEach(hyperparameter -> options.put(hyperparameter, option(hyperparameter)));
+  }
+
+  /** Adds the options to the one command that has them, and the text {@code types}. */
+  public void addTo(CommandSpec command) {
+    command.resourceBundle(
+        new ListResourceBundle() {
+          @Override
+          protected Object[][] getContents() {
+            return new Object[][] {{"types", ModelType.overview(Locale.ROOT)}};
+          }
+        });
+    Arrays.stream(Group.values())
+        .map(this::section)
+        .filter(section -> !section.args().isEmpty())
+        .forEach(section -> command.addArgGroup(section.build()));
+  }
+
+  /** A request with the given hyperparameters; an exception names one that is not allowed. */
+  public TaskRequest request(
+      @Nullable String dataset,
+      @Nullable Integer workers,
+      @Nullable String name,
+      @Nullable List<String> tags,
+      @Nullable Integer priority) {
+    Map<String, Object> additional = new LinkedHashMap<>();
+    HyperparameterCatalog.additional()
+        .forEach(one -> given(one).ifPresent(value -> additional.put(one.key(), value)));
+    return new TaskRequest(
+        dataset,
+        given(HyperparameterCatalog.EPOCHS).map(Math::toIntExact).orElse(null),
+        given(HyperparameterCatalog.BATCH_SIZE).map(Math::toIntExact).orElse(null),
+        given(HyperparameterCatalog.LEARNING_RATE).orElse(null),
+        given(HyperparameterCatalog.SEED).orElse(null),
+        workers,
+        name,
+        tags,
+        priority,
+        additional);
+  }
+
+  private <T> Optional<T> given(HyperparameterDefinition<T> hyperparameter) {
+    OptionSpec option = Objects.requireNonNull(options.get(hyperparameter));
+    // The parser checks this only for options outside groups.
+    if (option.originalStringValues().size() > 1) {
+      throw new UsageException(
+          "option '" + hyperparameter.option() + "' should be specified only once");
+    }
+    return Optional.ofNullable(option.getValue())
+        .map(value -> hyperparameter.fromText(value.toString()));
+  }
+
+  private ArgGroupSpec.Builder section(Group group) {
+    String title = group.name().charAt(0) + group.name().substring(1).toLowerCase(Locale.ROOT);
+    ArgGroupSpec.Builder section =
+        ArgGroupSpec.builder().validate(false).heading("%n" + title + ":%n");
+    options.forEach(
+        (hyperparameter, option) -> {
+          if (hyperparameter.group() == group) {
+            section.addArg(option);
+          }
+        });
+    return section;
+  }
+
+  private static OptionSpec option(HyperparameterDefinition<?> hyperparameter) {
+    OptionSpec.Builder option =
+        OptionSpec.builder(hyperparameter.option())
+            .description(HyperparameterHelp.describe(hyperparameter));
+    if (hyperparameter.type() instanceof Switch) {
+      return option.type(Boolean.class).arity("0..1").paramLabel("true|false").build();
+    }
+    if (hyperparameter.type() instanceof Choice choice) {
+      option.completionCandidates(choice.options());
+    }
+    return option
+        .type(String.class)
+        .paramLabel(HyperparameterHelp.placeholder(hyperparameter.type()))
+        .build();
+  }
+}

@@ -1,0 +1,71 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.TerminalOutput;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/**
+ * Tells the user that a run or search continues when Ctrl+C stops this program; the JVM exits with
+ * 130. Thread-safe.
+ */
+public final class InterruptionNotice implements AutoCloseable {
+  private final TerminalOutput commandOutput;
+  private final boolean barOnTerminal;
+  private final AtomicReference<List<String>> lines;
+  private final Thread hook;
+
+  private InterruptionNotice(
+      TerminalOutput commandOutput, boolean barOnTerminal, String beforeSubmission) {
+    this.commandOutput = commandOutput;
+    this.barOnTerminal = barOnTerminal;
+    this.lines = new AtomicReference<>(List.of(beforeSubmission));
+    this.hook = new Thread(this::printNotice, "interruption");
+  }
+
+  /**
+   * Installs the notice.
+   *
+   * @param what is submitted, such as {@code run}
+   */
+  public static InterruptionNotice install(
+      TerminalOutput commandOutput, boolean barOnTerminal, String what) {
+    InterruptionNotice notice =
+        new InterruptionNotice(
+            commandOutput, barOnTerminal, "Interrupted before a " + what + " was submitted.");
+    Runtime.getRuntime().addShutdownHook(notice.hook);
+    return notice;
+  }
+
+  /**
+   * Changes the notice after the submission.
+   *
+   * @param continues a sentence that says so
+   * @param hints how to follow and cancel it
+   */
+  public void submitted(String continues, List<String> hints) {
+    lines.set(Stream.concat(Stream.of(continues), hints.stream()).toList());
+  }
+
+  /** Removes the notice, because nothing is followed any more. */
+  @Override
+  public void close() {
+    try {
+      boolean removed = Runtime.getRuntime().removeShutdownHook(hook);
+      assert removed;
+    } catch (IllegalStateException stopping) {
+      // The JVM is shutting down, and the hook prints the notice.
+      return;
+    }
+  }
+
+  private void printNotice() {
+    if (barOnTerminal) {
+      commandOutput.print("");
+    }
+    // The progress bar must not overwrite the notice.
+    commandOutput.close();
+    Objects.requireNonNull(lines.get()).forEach(commandOutput::notice);
+  }
+}

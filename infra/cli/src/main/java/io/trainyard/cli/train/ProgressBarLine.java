@@ -1,0 +1,40 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.text.ProgressBar;
+import io.trainyard.cli.text.QuantityFormat;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats the progress bar of a run. */
+final class ProgressBarLine {
+  private ProgressBarLine() {}
+
+  /**
+   * The progress bar, which is always narrower than the terminal, so that it does not wrap.
+   *
+   * @param unicode whether the terminal can show block characters
+   */
+  static String of(FollowedRunState run, int width, boolean unicode) {
+    String start = "epoch " + Math.max(1, run.epoch()) + "/" + run.epochs() + " ";
+    return ProgressBar.line(start, run.share(), details(run), width, unicode);
+  }
+
+  /** The details, most important first. */
+  private static List<String> details(FollowedRunState run) {
+    List<String> details = new ArrayList<>();
+    Double loss = run.loss();
+    if (loss != null) {
+      details.add("loss " + QuantityFormat.loss(loss));
+    }
+    run.timeLeft().ifPresent(left -> details.add("ETA " + QuantityFormat.clock(left)));
+    Double accuracy = run.validationAccuracy();
+    if (accuracy != null) {
+      details.add("validation " + QuantityFormat.percent(accuracy));
+    }
+    if (run.imagesPerSecond() > 0) {
+      details.add(run.speed());
+      run.contributions().ifPresent(text -> details.add("(" + text + ")"));
+    }
+    return details;
+  }
+}

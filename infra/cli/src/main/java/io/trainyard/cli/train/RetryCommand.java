@@ -1,0 +1,35 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.run.RunLookup;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard retry}: trains again with the settings of a finished run. */
+@Command(
+    name = "retry",
+    mixinStandardHelpOptions = true,
+    description = "Train again with the settings of a run that has ended.",
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard retry last")
+public final class RetryCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  private String run;
+
+  @Mixin private final FollowOptions how = new FollowOptions();
+
+  public RetryCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return new SubmitAndFollow(context, how)
+        .run((client, view) -> client.runs().retry(RunLookup.find(client, run).runId()));
+  }
+}

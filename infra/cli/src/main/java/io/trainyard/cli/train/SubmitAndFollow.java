@@ -1,0 +1,166 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.ClassAccuracyText;
+import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.follow.RunFollower;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ExitCode;
+
+/** Submits a run and follows it to its end, unless the user chose {@code --detach}. */
+final class SubmitAndFollow {
+  private static final Duration LINE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration CONTACT_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration TICK = Duration.ofMillis(200);
+
+  private final CommandContext context;
+  private final FollowOptions options;
+
+  SubmitAndFollow(CommandContext context, FollowOptions options) {
+    this.context = context;
+    this.options = options;
+  }
+
+  /** Submits a run and returns it. */
+  @FunctionalInterface
+  interface RunSubmitter {
+    RunView submit(TrainyardClient client, PreparationView view) throws InterruptedException;
+  }
+
+  /** Updates the view from the threads of the follower and of the command. */
+  private static final class Progress {
+    private final TrainingView view;
+    private FollowedRunState now;
+
+    Progress(TrainingView view, FollowedRunState start) {
+      this.view = view;
+      this.now = start;
+    }
+
+    synchronized void show(StreamEvent event) {
+      FollowedRunState before = now;
+      now = now.after(event);
+      if (!(event instanceof StreamEvent.Change) || !now.equals(before)) {
+        view.event(event, now);
+      }
+    }
+
+    synchronized void tick() {
+      view.tick(now);
+    }
+  }
+
+  /** Starts the cluster if necessary, and submits a run whose settings have been checked. */
+  int runStartingCluster(RunSubmitter submitter) throws InterruptedException {
+    Console startConsole =
+        options.json() ? context.terminal().errorConsole() : context.terminal().console();
+    return run(submitter, startConsole);
+  }
+
+  /**
+   * Submits a run that has the settings of another one, and warns about them. Returns the exit
+   * code: 0 if the run succeeded, or was accepted with {@code --detach}.
+   */
+  int run(RunSubmitter submitter) throws InterruptedException {
+    return run(
+        (client, view) -> {
+          RunView run = submitter.submit(client, view);
+          LearningRateWarning.print(run.hyperparameters().learningRate(), context.terminal());
+          return run;
+        },
+        null);
+  }
+
+  private int run(RunSubmitter submitter, @Nullable Console startConsole)
+      throws InterruptedException {
+    TrainingView view = view();
+    try (InterruptionNotice notice =
+        InterruptionNotice.install(context.terminal(), showsBar(), "run")) {
+      TrainyardClient client =
+          startConsole == null ? context.client() : context.cluster().ensureUp(startConsole);
+      RunView run =
+          submitter.submit(client, PreparationView.of(context.terminal(), options.json()));
+      notice.submitted("Run " + run.runId() + " continues.", hints(run));
+      view.submitted(run);
+      if (options.detach()) {
+        if (!options.json()) {
+          hints(run).forEach(context.terminal()::print);
+        }
+        return ExitCode.OK;
+      }
+      RunView ended = follow(client, view, run);
+      view.finished(ended);
+      return ended.state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+  }
+
+  private static RunView follow(TrainyardClient client, TrainingView view, RunView run)
+      throws InterruptedException {
+    Progress progress = new Progress(view, FollowedRunState.of(run));
+    try (RunFollower follower =
+        new RunFollower(client, run.runId(), progress::show, CONTACT_TIMEOUT)) {
+      Optional<RunView> ended = follower.awaitEnd(TICK);
+      while (ended.isEmpty()) {
+        progress.tick();
+        ended = follower.awaitEnd(TICK);
+      }
+      return ended.get();
+    } catch (TrainyardException e) {
+      throw new TrainyardException(
+          e.code(),
+          "%s The run may still continue; follow it with `trainyard logs %s --follow`."
+              .formatted(e.problem().detail(), run.runId()),
+          e);
+    }
+  }
+
+  private static List<String> hints(RunView run) {
+    return List.of(
+        "To follow it: trainyard logs " + run.runId() + " --follow",
+        "To cancel it: trainyard cancel " + run.runId());
+  }
+
+  private boolean showsBar() {
+    return context.terminal().interactive() && !options.json();
+  }
+
+  private TrainingView view() {
+    TerminalOutput commandOutput = context.terminal();
+    if (options.json()) {
+      return new TrainingJsonView(commandOutput);
+    }
+    TrainingProgressView progress =
+        showsBar()
+            ? TrainingProgressView.bar(commandOutput, System::nanoTime)
+            : TrainingProgressView.lines(commandOutput, LINE_INTERVAL, System::nanoTime);
+    TrainResultPrinter summary =
+        new TrainResultPrinter(
+            commandOutput,
+            run -> ClassAccuracyText.namesOf(run, context.client()),
+            this::clusterMemoryBytes);
+    return new TrainingTextView(
+        commandOutput, new TimeFormat(context.clock()), progress, summary, this::datasetName);
+  }
+
+  private String datasetName(RunView run) {
+    return DatasetNames.load(context.client().datasets(), Stream.of(run.dataset())).of(run);
+  }
+
+  private OptionalLong clusterMemoryBytes() {
+    return context.cluster().memoryBytes();
+  }
+}

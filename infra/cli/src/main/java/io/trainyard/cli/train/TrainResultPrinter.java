@@ -1,0 +1,76 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.ClassAccuracyText;
+import io.trainyard.cli.run.LearnedEpochsText;
+import io.trainyard.cli.run.RunResultText;
+import io.trainyard.cli.run.RunStateText;
+import io.trainyard.cli.text.HyperparameterText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Style;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Prints the last lines of {@code trainyard train}.
+ *
+ * @param classNames the names of the classes of a run's dataset; empty if they are not known
+ * @param clusterBytes current memory of the local cluster; empty if there is none
+ */
+record TrainResultPrinter(
+    TerminalOutput output,
+    Function<RunView, List<String>> classNames,
+    Supplier<OptionalLong> clusterBytes) {
+  private static final int LABEL_WIDTH = "Model: ".length();
+
+  void print(RunView run) {
+    RunResult result = run.result();
+    if (result == null) {
+      sentence(ending(run));
+      output.print("Log:   trainyard logs " + run.runId());
+    } else {
+      result(run, result);
+    }
+    clusterBytes.get().ifPresent(bytes -> sentence(memory(bytes)));
+  }
+
+  private void result(RunView run, RunResult result) {
+    Style style = output.style();
+    RunResultText text = new RunResultText(result);
+    String state = style.state(run.state());
+    sentence("Run " + run.runId() + " " + state + ": " + style.bold(text.accuracy()));
+    new ClassAccuracyText(style, classNames.apply(run)).lines(result).forEach(this::sentence);
+    if (!run.hyperparameters().additional().isEmpty()) {
+      labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
+    }
+    LearnedEpochsText.of(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
+    labelled("Time:  " + text.times());
+    labelled("Model: " + result.modelId());
+    labelled("       " + text.size() + "; `trainyard model download last` saves it as a file");
+  }
+
+  private String ending(RunView run) {
+    RunError error = run.error();
+    String why = error == null ? run.reason() : error.message() + " (" + error.code() + ")";
+    return "Run " + run.runId() + " " + RunStateText.of(run.state(), why, output.style());
+  }
+
+  private static String memory(long bytes) {
+    return "The cluster continues to run and uses "
+        + QuantityFormat.bytes(bytes)
+        + " of memory. `trainyard down` stops it and keeps its data.";
+  }
+
+  private void sentence(String text) {
+    output.printWrapped(text, 0);
+  }
+
+  private void labelled(String text) {
+    output.printWrapped(text, LABEL_WIDTH);
+  }
+}

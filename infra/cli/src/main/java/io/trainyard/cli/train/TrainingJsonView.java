@@ -1,0 +1,36 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.run.RunView;
+
+/** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
+final class TrainingJsonView implements TrainingView {
+  private final TerminalOutput commandOutput;
+  private final StreamEventJsonLines json = new StreamEventJsonLines();
+
+  TrainingJsonView(TerminalOutput commandOutput) {
+    this.commandOutput = commandOutput;
+  }
+
+  @Override
+  public void submitted(RunView run) {
+    commandOutput.printJson(json.named("submitted", run));
+  }
+
+  @Override
+  public void event(StreamEvent event, FollowedRunState now) {
+    json.of(event).ifPresent(commandOutput::printJson);
+  }
+
+  @Override
+  public void tick(FollowedRunState now) {
+    // Programs do not need updates without an event.
+  }
+
+  @Override
+  public void finished(RunView run) {
+    commandOutput.printJson(FinishedRunJson.of(run));
+  }
+}

@@ -1,0 +1,112 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Shows the progress within an epoch. For one thread. */
+interface TrainingProgressView {
+  void show(FollowedRunState now);
+
+  /** Makes room for the next line of text. */
+  void clear();
+
+  /** A progress bar that is redrawn at most ten times a second. */
+  static TrainingProgressView bar(TerminalOutput commandOutput, LongSupplier nanos) {
+    return new Bar(commandOutput, new Pace(Duration.ofMillis(100), nanos));
+  }
+
+  /** A new line at most once per interval. */
+  static TrainingProgressView lines(
+      TerminalOutput commandOutput, Duration pace, LongSupplier nanos) {
+    return new Lines(commandOutput, new Pace(pace, nanos));
+  }
+
+  final class Bar implements TrainingProgressView {
+    private final TerminalOutput commandOutput;
+    private final Pace pace;
+    private boolean drawn;
+
+    Bar(TerminalOutput commandOutput, Pace pace) {
+      this.commandOutput = commandOutput;
+      this.pace = pace;
+    }
+
+    @Override
+    public void show(FollowedRunState now) {
+      if (drawn && !pace.isDue()) {
+        return;
+      }
+      String line =
+          ProgressBarLine.of(now, commandOutput.width().getAsInt(), commandOutput.unicode());
+      commandOutput.redraw(line);
+      drawn = true;
+    }
+
+    @Override
+    public void clear() {
+      if (drawn) {
+        commandOutput.redraw("");
+        drawn = false;
+      }
+    }
+  }
+
+  final class Lines implements TrainingProgressView {
+    private final TerminalOutput commandOutput;
+    private final Pace pace;
+    private long shown;
+
+    Lines(TerminalOutput commandOutput, Pace pace) {
+      this.commandOutput = commandOutput;
+      this.pace = pace;
+    }
+
+    @Override
+    public void show(FollowedRunState now) {
+      Double loss = now.loss();
+      if (loss == null || now.iteration() == shown || !pace.isDue()) {
+        return;
+      }
+      shown = now.iteration();
+      String left = now.timeLeft().map(time -> ", ETA " + QuantityFormat.clock(time)).orElse("");
+      commandOutput.print(
+          "epoch %s/%s: %s %%, loss %s, %s%s"
+              .formatted(
+                  now.epoch(),
+                  now.epochs(),
+                  (int) Math.floor(now.share() * 100),
+                  QuantityFormat.loss(loss),
+                  now.speed() + now.contributions().map(text -> " (" + text + ")").orElse(""),
+                  left));
+    }
+
+    @Override
+    public void clear() {
+      // Printed lines stay.
+    }
+  }
+
+  /** Limits updates to one per interval. */
+  final class Pace {
+    private final long interval;
+    private final LongSupplier nanos;
+    private long last;
+
+    Pace(Duration interval, LongSupplier nanos) {
+      this.interval = interval.toNanos();
+      this.nanos = nanos;
+      this.last = nanos.getAsLong();
+    }
+
+    boolean isDue() {
+      long now = nanos.getAsLong();
+      if (now - last < interval) {
+        return false;
+      }
+      last = now;
+      return true;
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.LogView;
+import io.trainyard.cli.run.ParentRunText;
+import io.trainyard.cli.run.RestartedAttemptText;
+import io.trainyard.cli.run.RunStateText;
+import io.trainyard.cli.run.RunWorkersText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.client.stream.RunChange;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.PlainRunReasons;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the events of a run as lines for people. */
+final class TrainingTextView implements TrainingView {
+  private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
+  private static final int INDENT = 2;
+
+  private final TerminalOutput commandOutput;
+  private final TimeFormat timeFormat;
+  private final TrainingProgressView progress;
+  private final TrainResultPrinter summary;
+  private final Function<RunView, String> datasetName;
+  private boolean lost;
+  private @Nullable RunState shown;
+  private String shownReason = "";
+  private int attempt;
+  private int shownWorkers;
+
+  TrainingTextView(
+      TerminalOutput commandOutput,
+      TimeFormat timeFormat,
+      TrainingProgressView progress,
+      TrainResultPrinter summary,
+      Function<RunView, String> datasetName) {
+    this.commandOutput = commandOutput;
+    this.timeFormat = timeFormat;
+    this.progress = progress;
+    this.summary = summary;
+    this.datasetName = datasetName;
+  }
+
+  @Override
+  public void submitted(RunView run) {
+    Lineage parent = run.parent();
+    line(
+        "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
+            .formatted(
+                commandOutput.style().bold(run.runId()),
+                run.model(),
+                Words.safe(datasetName.apply(run)),
+                QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
+                run.hyperparameters().batchSize(),
+                QuantityFormat.number(run.hyperparameters().learningRate()),
+                run.hyperparameters().seed(),
+                parent == null ? "" : ", " + ParentRunText.of(parent)));
+    state(run.state(), hasFreeWorker(run) ? PlainRunReasons.QUEUED : run.reason(), 0);
+  }
+
+  @Override
+  public void event(StreamEvent event, FollowedRunState now) {
+    if (event instanceof StreamEvent.Change change) {
+      state(now.state(), now.reason() + more(change.change()), now.attempt());
+    } else if (event instanceof StreamEvent.Point point) {
+      if (point.metric() instanceof Metric.Epoch epoch) {
+        epoch(epoch);
+        workers(now);
+      }
+      progress.show(now);
+    } else if (event instanceof StreamEvent.Log log && SHOWN_LEVELS.contains(log.line().level())) {
+      loud(log.line());
+    } else {
+      connection(event);
+    }
+  }
+
+  @Override
+  public void tick(FollowedRunState now) {
+    if (now.state() == RunState.RUNNING && now.iteration() > 0) {
+      progress.show(now);
+    }
+  }
+
+  @Override
+  public void finished(RunView run) {
+    progress.clear();
+    summary.print(run);
+  }
+
+  /** Whether the run is queued only until the master assigns it to a free worker. */
+  private static boolean hasFreeWorker(RunView run) {
+    CodedReason reason = run.codedReason();
+    return reason != null
+        && reason.code().equals(ReasonCode.NO_FREE_WORKER.name())
+        && reason.values().size() > 2
+        && reason.values().get(0) instanceof Number busy
+        && reason.values().get(1) instanceof Number all
+        && reason.values().get(2) instanceof Number ahead
+        && busy.longValue() + ahead.longValue() < all.longValue();
+  }
+
+  /** Prints a new state, and for a queued run also each new reason for waiting. */
+  private void state(RunState state, String reason, int number) {
+    // The live stream repeats the submission, with a reason that has no details.
+    boolean hasNews =
+        state == RunState.QUEUED
+            && !reason.equals(PlainRunReasons.QUEUED)
+            && !reason.equals(shownReason);
+    boolean shownBefore = state == shown && number == attempt && !hasNews;
+    shown = state;
+    attempt = number;
+    if (!shownBefore && !state.isTerminal()) {
+      shownReason = reason;
+      line(RunStateText.of(state, reason, commandOutput.style()));
+    }
+  }
+
+  private static String more(RunChange change) {
+    return change.state() == RunState.PAUSED
+        ? "; to continue: `trainyard resume " + change.runId() + "`"
+        : RestartedAttemptText.of(change);
+  }
+
+  private void epoch(Metric.Epoch epoch) {
+    Double accuracy = epoch.validationAccuracy();
+    line(
+        "epoch %s/%s: loss %s%s, %s, %s"
+            .formatted(
+                epoch.epoch(),
+                epoch.epochs(),
+                QuantityFormat.loss(epoch.trainLoss()),
+                accuracy == null ? "" : ", validation accuracy " + QuantityFormat.percent(accuracy),
+                QuantityFormat.rate(epoch.imagesPerSecond()),
+                QuantityFormat.seconds(epoch.seconds())));
+  }
+
+  /** A narrow terminal has no room for the workers in its progress bar. */
+  private void workers(FollowedRunState now) {
+    RunWorkers workers = now.workers();
+    int count = workers == null ? 0 : workers.speeds().size();
+    if (workers != null && count > 0 && count != shownWorkers) {
+      line("workers: " + RunWorkersText.of(workers));
+    }
+    shownWorkers = count;
+  }
+
+  private void loud(LogLine log) {
+    line(commandOutput.style().alarm(LogView.line(timeFormat, log, null)));
+  }
+
+  private void connection(StreamEvent event) {
+    if (event instanceof StreamEvent.Disconnected broken && !lost) {
+      lost = true;
+      line("connection lost (" + Words.safe(broken.why()) + "); the run continues; reconnecting");
+    } else if (event instanceof StreamEvent.Connected && lost) {
+      lost = false;
+      line("reconnected");
+    }
+  }
+
+  private void line(String text) {
+    progress.clear();
+    commandOutput.printWrapped(text, INDENT);
+  }
+}

@@ -1,0 +1,125 @@
+package io.trainyard.cli.transfer;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.UsageException;
+import io.trainyard.cli.dataset.DatasetCommand;
+import io.trainyard.cli.model.ModelLookup;
+import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.Export;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.transfer.ExportIndex;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard export}: writes a file that another cluster can import. */
+@Command(
+    name = "export",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Export runs, models and datasets to a zip file.",
+      "Use `trainyard import` to load the file into another cluster. Give at least one RUN, --model"
+          + " or --dataset. A run is exported with its history and model. You can export only runs"
+          + " that have ended."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  trainyard export last",
+      "  trainyard export baseline faster --with-datasets -o two-runs.zip",
+      "  trainyard export --model production -o production.zip",
+      "  trainyard export --dataset signs -o signs.zip"
+    })
+public final class ExportCommand extends ClusterCommand {
+  private static final Path USUAL = Path.of("trainyard-export.zip");
+
+  @Parameters(paramLabel = "RUN", arity = "0..*", description = RunLookup.SEVERAL)
+  private List<String> runs = List.of();
+
+  @Option(
+      names = "--model",
+      paramLabel = "MODEL",
+      description =
+          "`last` for the newest model, a label, or a model id or its first characters. Its run is"
+              + " exported, too. You can repeat this option.")
+  private List<String> models = List.of();
+
+  @Option(
+      names = "--dataset",
+      paramLabel = "DATASET",
+      description = DatasetCommand.REFERENCE + " You can repeat this option.")
+  private List<String> datasets = List.of();
+
+  @Option(names = "--with-datasets", description = "Also export the datasets of the runs.")
+  private boolean withDatasets;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "The file to write (default: trainyard-export.zip in the current folder).")
+  private @Nullable Path output;
+
+  @Option(names = "--force", description = "Replace the file if it exists.")
+  private boolean force;
+
+  public ExportCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    if (runs.isEmpty() && models.isEmpty() && datasets.isEmpty()) {
+      throw new UsageException("Give runs, --model or --dataset to export.");
+    }
+    Path target = output == null ? USUAL : output;
+    NewFileCheck.check(target, force);
+    TrainyardClient client = context.client();
+    List<String> named =
+        models.stream().map(model -> ModelLookup.withoutLast(client, model)).toList();
+    Export what = new Export(RunLookup.ids(client, runs), named, datasets, withDatasets);
+    TerminalOutput commandOutput = context.terminal();
+    TransferProgressLine line =
+        new TransferProgressLine(commandOutput, !json, "Exporting", "Checking the file ...");
+    ExportIndex index;
+    try {
+      index = client.transfers().export(what, target, line);
+    } finally {
+      line.clear();
+    }
+    if (json) {
+      commandOutput.printJson(report(index, target));
+    } else {
+      commandOutput.print(
+          "Exported %s to %s (%s)."
+              .formatted(contents(index), target, QuantityFormat.bytes(target.toFile().length())));
+    }
+    return ExitCode.OK;
+  }
+
+  private static Map<String, Object> report(ExportIndex index, Path target) {
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("file", target.toString());
+    report.put("bytes", target.toFile().length());
+    report.put("runs", index.runs());
+    report.put("datasets", index.datasets());
+    return report;
+  }
+
+  private static String contents(ExportIndex index) {
+    int found = index.runs().size();
+    int data = index.datasets().size();
+    String first = QuantityFormat.count(found, "run");
+    String second = QuantityFormat.count(data, "dataset");
+    return found == 0 ? second : data == 0 ? first : first + " and " + second;
+  }
+}

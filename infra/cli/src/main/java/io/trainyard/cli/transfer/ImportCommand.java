@@ -1,0 +1,83 @@
+package io.trainyard.cli.transfer;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.UsageException;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.transfer.ImportAnswer;
+import io.trainyard.contract.transfer.ImportAnswer.ImportedDataset;
+import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard import}: imports a file that {@code trainyard export} has written. */
+@Command(
+    name = "import",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Import runs, models and datasets from a file that `trainyard export` wrote.",
+      "The whole file is checked before anything is stored. Existing runs and datasets do not"
+          + " change, so you can import the same file again."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard import two-runs.zip")
+public final class ImportCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "FILE", description = "The zip file.")
+  private Path file;
+
+  public ImportCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw new UsageException("The file \"" + file + "\" does not exist or cannot be read.");
+    }
+    TerminalOutput commandOutput = context.terminal();
+    TransferProgressLine line =
+        new TransferProgressLine(
+            commandOutput, !json, "Uploading", "The master checks and stores the file ...");
+    ImportAnswer answer;
+    try {
+      answer = context.client().transfers().take(file, line);
+    } finally {
+      line.clear();
+    }
+    if (json) {
+      commandOutput.printJson(answer);
+    } else {
+      answer.datasets().forEach(dataset -> commandOutput.print(sentence(dataset)));
+      answer.runs().forEach(run -> commandOutput.print(sentence(run)));
+    }
+    return ExitCode.OK;
+  }
+
+  private static String sentence(ImportedDataset dataset) {
+    return "Dataset " + Words.printable(dataset.name()) + " " + done(dataset.status()) + ".";
+  }
+
+  private static String sentence(ImportedRun run) {
+    String name = run.name();
+    String known = name == null ? "" : " (" + Words.printable(name) + ")";
+    String elsewhere =
+        run.runId().equals(run.exportedAs())
+            ? ""
+            : "; its old id " + run.exportedAs() + " is already in use";
+    String labels =
+        run.labelsKept().isEmpty()
+            ? ""
+            : "; another model keeps the label " + String.join(", ", run.labelsKept());
+    return "Run " + run.runId() + known + " " + done(run.status()) + elsewhere + labels + ".";
+  }
+
+  private static String done(String status) {
+    return status.equals(ImportAnswer.PRESENT) ? "was there already" : "was imported";
+  }
+}

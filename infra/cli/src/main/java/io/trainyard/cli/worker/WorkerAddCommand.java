@@ -1,0 +1,75 @@
+package io.trainyard.cli.worker;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** {@code trainyard worker add}: starts more workers in the running local cluster. */
+@Command(
+    name = "add",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Add workers to the running local cluster.",
+      "After `trainyard down`, the next `trainyard up` starts the default number of workers again,"
+          + " or the number given with --workers."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard worker add --count 2")
+public final class WorkerAddCommand implements Callable<Integer> {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "The number of new workers (default: ${DEFAULT-VALUE}).")
+  private int count = 1;
+
+  @Option(names = "--detach", description = "Exit without waiting until the workers are ready.")
+  private boolean detach;
+
+  public WorkerAddCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    WorkerCommand.requireLocalCluster(cluster);
+    if (count < 1) {
+      throw new UsageException("--count must be at least 1.");
+    }
+    SupervisorClient supervisorClient = new SupervisorClient(console.home());
+    List<String> added = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      added.add(supervisorClient.addWorker());
+    }
+    if (detach) {
+      added.forEach(worker -> console.print(worker + " is starting."));
+      return ExitCode.OK;
+    }
+    LocalClusterStatus ready =
+        new ClusterStatusWait(supervisorClient)
+            .awaitStatus(
+                status -> added.stream().allMatch(worker -> isUp(worker, status)),
+                "did not start in time; see its log in " + console.home().folder());
+    ready.services().stream()
+        .filter(service -> added.contains(service.name()))
+        .forEach(service -> console.print(service.name() + " is up at " + service.address() + "."));
+    return ExitCode.OK;
+  }
+
+  /** False also while the status does not list the new worker yet. */
+  private static boolean isUp(String worker, LocalClusterStatus ready) {
+    return ready.services().stream()
+        .anyMatch(service -> service.name().equals(worker) && service.isUp());
+  }
+}

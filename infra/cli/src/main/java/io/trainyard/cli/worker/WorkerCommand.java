@@ -1,0 +1,32 @@
+package io.trainyard.cli.worker;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.CommandGroup;
+import io.trainyard.cli.Console;
+import io.trainyard.cli.UsageException;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code trainyard worker}: groups the commands for workers; shows its help on its own. */
+@Command(
+    name = "worker",
+    mixinStandardHelpOptions = true,
+    description = "List, add and remove workers.")
+public final class WorkerCommand extends CommandGroup {
+  public static CommandLine with(Console console, ChosenCluster cluster, CommandContext context) {
+    return new CommandLine(new WorkerCommand())
+        .addSubcommand(new WorkerListCommand(context))
+        .addSubcommand(new WorkerAddCommand(console, cluster))
+        .addSubcommand(new WorkerRemoveCommand(console, cluster));
+  }
+
+  /** Throws a UsageException for the cluster in containers, whose workers compose starts. */
+  static void requireLocalCluster(ChosenCluster cluster) {
+    if (cluster.isCompose()) {
+      throw new UsageException(
+          "Set the number of workers of the cluster in containers with `trainyard up --compose"
+              + " --workers N`.");
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.trainyard.cli.worker;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.cli.text.TimeFormat;
+import io.trainyard.contract.cluster.WorkerList;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.run.RunProgress;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+
+/** {@code trainyard worker list}: lists the workers that the master knows. */
+@Command(
+    name = "list",
+    mixinStandardHelpOptions = true,
+    description = {
+      "List the workers with their states, free slots and runs.",
+      "A slot is room for one run."
+    })
+public final class WorkerListCommand extends ClusterCommand {
+  public WorkerListCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    WorkerList workers = context.client().cluster().workers();
+    String empty = "The master has not received a heartbeat from any worker yet.";
+    context.terminal().printList(json, workers, table(workers), empty);
+    return ExitCode.OK;
+  }
+
+  private Table table(WorkerList workers) {
+    TimeFormat timeFormat = new TimeFormat(context.clock());
+    Table table = new Table("WORKER", "STATE", ">FREE", "RUN", ">ITEMS/S", "ADDRESS", "HEARTBEAT");
+    for (WorkerView worker : workers.workers()) {
+      RunProgress run = worker.run();
+      table.row(
+          worker.workerId(),
+          worker.status(),
+          worker.freeSlots() + " of " + worker.slots(),
+          run == null ? helpedRun(worker) : run.runId(),
+          speed(run),
+          worker.address().replaceFirst("^http://", ""),
+          worker.lastSeen() == null ? "" : timeFormat.ago(worker.lastSeen()));
+    }
+    return table;
+  }
+
+  private static String helpedRun(WorkerView worker) {
+    return worker.helpedRunId() == null ? "" : "helps " + worker.helpedRunId();
+  }
+
+  private static String speed(@Nullable RunProgress run) {
+    Double rate = run == null ? null : run.imagesPerSecond();
+    return rate == null ? "" : QuantityFormat.count(Math.round(rate));
+  }
+}

@@ -1,0 +1,52 @@
+package io.trainyard.cli.worker;
+
+import io.trainyard.cli.ChosenCluster;
+import io.trainyard.cli.Console;
+import io.trainyard.localcluster.control.SupervisorClient;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard worker remove}: stops a worker of the running local cluster. */
+@Command(
+    name = "remove",
+    aliases = "rm",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Remove a worker from the running local cluster.",
+      "The worker first saves a checkpoint of its run, and another worker continues the run. You"
+          + " cannot remove the last worker."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard worker remove worker-3")
+public final class WorkerRemoveCommand implements Callable<Integer> {
+  private final Console console;
+  private final ChosenCluster cluster;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(
+      paramLabel = "WORKER",
+      description = "The name of the worker; see `trainyard worker list`.")
+  private String worker;
+
+  public WorkerRemoveCommand(Console console, ChosenCluster cluster) {
+    this.console = console;
+    this.cluster = cluster;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    WorkerCommand.requireLocalCluster(cluster);
+    SupervisorClient supervisorClient = new SupervisorClient(console.home());
+    supervisorClient.removeWorker(worker);
+    var unused =
+        new ClusterStatusWait(supervisorClient)
+            .awaitStatus(
+                status ->
+                    status.services().stream().noneMatch(service -> service.name().equals(worker)),
+                "did not stop in time");
+    console.print("Removed " + worker + ". If it had a run, another worker continues it.");
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,125 @@
+package io.trainyard.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.ProcessIdentity;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalClusterCommandsTest {
+  @TempDir Path home;
+
+  @Test
+  void reportsThatTheClusterIsNotRunning() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("status")).isEqualTo(1);
+    assertThat(commandSession.out()).contains("The local cluster is not running");
+    assertThat(commandSession.run("status", "--json")).isEqualTo(1);
+    assertThat(commandSession.out().strip()).isEqualTo("{\"cluster\":null,\"services\":[]}");
+    assertThat(commandSession.run("down")).isZero();
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the local cluster does not run there")
+  void downEndsASupervisorThatDoesNotAnswer() throws Exception {
+    Process supervisor = new ProcessBuilder("sleep", "600").start();
+    try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      ProcessIdentity process = ProcessIdentity.of(supervisor.pid()).orElseThrow();
+      Path file = TrainyardHome.open(home).supervisorFile();
+      Files.writeString(file, Json.text(Map.of("process", process, "port", silent.getLocalPort())));
+      CommandSession commandSession = new CommandSession(home, false, "");
+
+      assertThat(commandSession.run("down")).as("%s", commandSession.err()).isZero();
+
+      assertThat(supervisor.isAlive()).isFalse();
+      assertThat(commandSession.out()).contains("The local cluster has stopped");
+    } finally {
+      supervisor.destroyForcibly();
+    }
+  }
+
+  @Test
+  void everyCommandHasHelp() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    for (String command : List.of("up", "down", "status", "doctor")) {
+      assertThat(commandSession.run(command, "--help")).isZero();
+      assertThat(commandSession.out()).contains("Usage: trainyard " + command);
+    }
+    assertThat(commandSession.run()).isZero();
+    assertThat(commandSession.out()).contains("Usage: trainyard");
+  }
+
+  @Test
+  void printsTheVersionsOfTrainyardJavaAndTheSystem() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("--version")).isZero();
+    assertThat(commandSession.out().lines()).hasSize(2);
+    assertThat(commandSession.out())
+        .startsWith("Trainyard ")
+        .contains("Java " + System.getProperty("java.version"), System.getProperty("os.name"));
+  }
+
+  @Test
+  void exitsWithTwoAfterWrongUsage() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("up", "--workers", "many")).isEqualTo(2);
+    assertThat(commandSession.run("upp")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("upp");
+  }
+
+  @Test
+  void rejectsInvalidOptionsInOneSentence() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("up", "--workers", "0")).isEqualTo(1);
+    assertThat(commandSession.err().strip()).isEqualTo("--workers must be at least 1.");
+    assertThat(commandSession.run("up", "--workers", "65")).isEqualTo(1);
+    assertThat(commandSession.run("up", "--port", "master")).isEqualTo(1);
+    assertThat(commandSession.err()).contains("NAME=PORT");
+  }
+
+  @Test
+  void rejectsOptionsOfTheLocalClusterForContainers() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("up", "--compose", "--full")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("MASTER_PORT");
+    assertThat(commandSession.run("--cluster", "compose", "up", "--workers", "1")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("at least two workers");
+    assertThat(commandSession.run("--cluster", "moon", "runs")).isEqualTo(2);
+    assertThat(commandSession.run("down", "--compose", "--purge")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("--yes");
+  }
+
+  @Test
+  void deletesDataOnlyAfterTheUserConfirms() throws Exception {
+    Path box = Files.createDirectories(home.resolve("box-default"));
+    Files.writeString(box.resolve(LocalClusterFolder.FINGERPRINT_FILE), "x");
+    Path stranger = Files.createDirectories(home.resolve("box-of-chocolates"));
+
+    assertThat(new CommandSession(home, false, "y\n").run("down", "--purge")).isEqualTo(2);
+    assertThat(new CommandSession(home, true, "\n").run("down", "--purge")).isEqualTo(2);
+    assertThat(box).exists();
+
+    CommandSession yes = new CommandSession(home, true, "y\n");
+    assertThat(yes.run("down", "--purge")).isZero();
+    assertThat(yes.out()).contains("Permanently delete " + box);
+    assertThat(box).doesNotExist();
+    assertThat(stranger).exists();
+  }
+}

@@ -1,5 +1,0 @@
-/** {@code trainyard compare}: shows runs side by side. */
-@NullMarked
-package io.trainyard.launcher.cli.compare;
-
-import org.jspecify.annotations.NullMarked;

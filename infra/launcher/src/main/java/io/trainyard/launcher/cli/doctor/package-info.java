@@ -1,5 +1,0 @@
-/** {@code trainyard doctor}: checks whether this computer can run Trainyard. */
-@NullMarked
-package io.trainyard.launcher.cli.doctor;
-
-import org.jspecify.annotations.NullMarked;

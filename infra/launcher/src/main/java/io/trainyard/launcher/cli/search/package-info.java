@@ -1,5 +1,0 @@
-/** The commands that search for good hyperparameters. */
-@NullMarked
-package io.trainyard.launcher.cli.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Formats numbers, times and tables for the terminal. */
-@NullMarked
-package io.trainyard.launcher.cli.text;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The home folder of one user, with the access token and the addresses of the running local
- * cluster.
- */
-@NullMarked
-package io.trainyard.launcher.home;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The certificate with which the members of a cluster recognise each other. */
-@NullMarked
-package io.trainyard.launcher.local.certificate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The supervisor process, and the client that sends requests to it. */
-@NullMarked
-package io.trainyard.launcher.local.control;
-
-import org.jspecify.annotations.NullMarked;

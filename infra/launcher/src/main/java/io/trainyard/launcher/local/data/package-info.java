@@ -1,5 +1,0 @@
-/** The data folder of one topology, and the check that it fits the configuration. */
-@NullMarked
-package io.trainyard.launcher.local.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the programs of this installation: class paths, Java, Redis and the maths library. */
-@NullMarked
-package io.trainyard.launcher.local.install;
-
-import org.jspecify.annotations.NullMarked;

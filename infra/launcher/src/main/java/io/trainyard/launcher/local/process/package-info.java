@@ -1,5 +1,0 @@
-/** Child processes: how they start, log and exit, and how to find them after a crash. */
-@NullMarked
-package io.trainyard.launcher.local.process;
-
-import org.jspecify.annotations.NullMarked;

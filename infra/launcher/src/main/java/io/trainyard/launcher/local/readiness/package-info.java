@@ -1,5 +1,0 @@
-/** Checks whether a service is ready, with a request in its own protocol. */
-@NullMarked
-package io.trainyard.launcher.local.readiness;
-
-import org.jspecify.annotations.NullMarked;

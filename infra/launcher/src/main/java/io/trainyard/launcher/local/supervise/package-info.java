@@ -1,5 +1,0 @@
-/** Starts, restarts and stops the services of the local cluster. */
-@NullMarked
-package io.trainyard.launcher.local.supervise;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package io.trainyard.localcluster;
+
+import io.trainyard.localcluster.home.ClusterFile;
+import io.trainyard.localcluster.launch.LaunchSpecFactory;
+import io.trainyard.localcluster.launch.LocalClusterConfig;
+import io.trainyard.localcluster.port.PortAllocator;
+import io.trainyard.localcluster.port.PortGuard;
+import io.trainyard.localcluster.port.PortReservations;
+import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.SupervisorThread;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Adds workers to the running local cluster and removes them. The next start does not keep these
+ * changes. Thread-safe.
+ */
+public final class LocalWorkers {
+  private final PortReservations reservations;
+  private final PortGuard portGuard;
+  private final RequestedPorts ports;
+  private final SupervisorThread supervisorThread;
+  private LocalClusterConfig config;
+
+  LocalWorkers(
+      LocalClusterConfig config,
+      PortReservations reservations,
+      PortGuard portGuard,
+      RequestedPorts ports,
+      SupervisorThread supervisorThread) {
+    this.config = config;
+    this.reservations = reservations;
+    this.portGuard = portGuard;
+    this.ports = ports;
+    this.supervisorThread = supervisorThread;
+  }
+
+  synchronized LocalClusterConfig config() {
+    return config;
+  }
+
+  /**
+   * Starts another worker. Returns before it is ready.
+   *
+   * @return its name
+   * @throws LocalClusterException if the cluster has the maximum number of workers, has no master,
+   *     or is shutting down
+   */
+  public synchronized String add() throws IOException {
+    ServiceEndpoints now = config.endpoints();
+    if (now.servicesOf(ServiceKind.MASTER).isEmpty()) {
+      throw new LocalClusterException(
+          "This local cluster has no master, so it cannot have workers.");
+    }
+    if (now.servicesOf(ServiceKind.WORKER).size() >= Topology.MAX_WORKERS) {
+      throw new LocalClusterException(
+          "A local cluster has at most " + Topology.MAX_WORKERS + " workers.");
+    }
+    Service worker = nextWorker(now);
+    start(worker);
+    return worker.name();
+  }
+
+  /** Starts an additional service. Returns before it is ready. */
+  synchronized void start(Service service) throws IOException {
+    ServiceEndpoints now = config.endpoints();
+    int port = new PortAllocator(reservations, ports).allocateAdditional(service, now);
+    LocalClusterConfig extended = config.with(now.with(service, port));
+    supervisorThread.add(
+        new LaunchSpecFactory(extended, System.getenv()).create(service), extended);
+    update(extended);
+  }
+
+  /** Asks a service to end. Returns before it has. */
+  synchronized void stop(Service service) throws IOException {
+    supervisorThread.retire(service.name());
+    // The process still uses its port, so nobody else takes it before the process has exited.
+    reservations.release(service.host(), config.endpoints().port(service));
+    update(config.with(config.endpoints().without(service)));
+  }
+
+  /**
+   * Asks a worker to hand over its run and exit. Returns before it has exited.
+   *
+   * @throws LocalClusterException if there is no such worker, or it is the last one
+   */
+  public synchronized void remove(String name) throws IOException {
+    List<Service> workers = config.endpoints().servicesOf(ServiceKind.WORKER);
+    Service worker =
+        workers.stream()
+            .filter(service -> service.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new LocalClusterException(
+                        "This local cluster has no such worker; it has " + names(workers) + "."));
+    if (workers.size() == 1) {
+      throw new LocalClusterException(
+          name + " is the last worker and stays; `trainyard down` stops the whole cluster.");
+    }
+    stop(worker);
+  }
+
+  /** A number is free once the worker that had it has exited. */
+  private Service nextWorker(ServiceEndpoints now) {
+    Set<String> taken =
+        supervisorThread.snapshot().services().stream()
+            .map(ServiceStatus::name)
+            .collect(Collectors.toSet());
+    now.servicesOf(ServiceKind.WORKER).forEach(worker -> taken.add(worker.name()));
+    int number = 1;
+    while (taken.contains(new Service(ServiceKind.WORKER, number).name())) {
+      number++;
+    }
+    return new Service(ServiceKind.WORKER, number);
+  }
+
+  private void update(LocalClusterConfig next) throws IOException {
+    config = next;
+    portGuard.protect(next.endpoints(), next.topology().isJoined());
+    ClusterFile.of(next.topology(), next.endpoints()).write(next.home().clusterFile());
+  }
+
+  private static String names(List<Service> workers) {
+    return workers.stream().map(Service::name).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,107 @@
+package io.trainyard.localcluster;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The ports of each service of the local cluster. Immutable.
+ *
+ * @param clientPorts the ports where clients connect
+ * @param internalPorts the ports where services of one kind talk to each other (Kafka's
+ *     controllers, Cassandra's storage); services without such a port are absent
+ */
+public record ServiceEndpoints(
+    Map<Service, Integer> clientPorts, Map<Service, Integer> internalPorts) {
+  public ServiceEndpoints {
+    clientPorts = Map.copyOf(clientPorts);
+    internalPorts = Map.copyOf(internalPorts);
+  }
+
+  public int port(Service service) {
+    return required(clientPorts, service);
+  }
+
+  public int internalPort(Service service) {
+    return required(internalPorts, service);
+  }
+
+  /** Adds a service without an internal port. */
+  ServiceEndpoints with(Service service, int port) {
+    Map<Service, Integer> more = new LinkedHashMap<>(clientPorts);
+    more.put(service, port);
+    return new ServiceEndpoints(more, internalPorts);
+  }
+
+  ServiceEndpoints without(Service service) {
+    Map<Service, Integer> fewer = new LinkedHashMap<>(clientPorts);
+    fewer.remove(service);
+    return new ServiceEndpoints(fewer, internalPorts);
+  }
+
+  /** {@code host:port}. */
+  public String hostPort(Service service) {
+    return service.host() + ":" + port(service);
+  }
+
+  /** With {@code http://} for nodes and {@code redis://} for Redis. */
+  public String address(Service service) {
+    return switch (service.kind()) {
+      case MASTER, WORKER -> "http://" + hostPort(service);
+      case REDIS -> "redis://" + hostPort(service);
+      case KAFKA, CASSANDRA, GATEWAY -> hostPort(service);
+      // It has no address of its own, but those of the services that it offers.
+      case TUNNEL -> String.join(",", addresses(ServiceKind.MASTER));
+    };
+  }
+
+  /** {@code host:port} of every broker, separated by commas. */
+  public String kafkaBootstrap() {
+    return String.join(",", addresses(ServiceKind.KAFKA));
+  }
+
+  /** {@code host:port} of every node, separated by commas. */
+  public String cassandraContactPoints() {
+    return String.join(",", addresses(ServiceKind.CASSANDRA));
+  }
+
+  public String cassandraDatacenter() {
+    return "dc1";
+  }
+
+  /** How many copies Cassandra keeps of each blob. */
+  public int replicationFactor() {
+    return Math.min(2, servicesOf(ServiceKind.CASSANDRA).size());
+  }
+
+  public String redisUri() {
+    return address(new Service(ServiceKind.REDIS, 1));
+  }
+
+  public List<String> addresses(ServiceKind kind) {
+    return servicesOf(kind).stream().map(this::address).toList();
+  }
+
+  /** The services of one kind in the order of their numbers. */
+  public List<Service> servicesOf(ServiceKind kind) {
+    return clientPorts.keySet().stream()
+        .filter(service -> service.kind() == kind)
+        .sorted((a, b) -> Integer.compare(a.number(), b.number()))
+        .toList();
+  }
+
+  /** The address of each of these services by its name, in this order. */
+  public Map<String, String> addressesByName(List<Service> order) {
+    Map<String, String> named = new LinkedHashMap<>();
+    order.forEach(service -> named.put(service.name(), address(service)));
+    return named;
+  }
+
+  private static int required(Map<Service, Integer> ports, Service service) {
+    Integer port = ports.get(service);
+    if (port == null) {
+      throw new IllegalArgumentException(service.name() + " is not part of this local cluster");
+    }
+    return port;
+  }
+}

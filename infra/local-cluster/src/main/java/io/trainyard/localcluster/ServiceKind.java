@@ -1,0 +1,25 @@
+package io.trainyard.localcluster;
+
+import java.util.Locale;
+
+/** The programs that run as services of the local cluster. */
+public enum ServiceKind {
+  KAFKA,
+  CASSANDRA,
+  REDIS,
+  MASTER,
+  WORKER,
+  /** Lets other computers join the cluster. */
+  GATEWAY,
+  /** Connects this computer with the cluster of another one. */
+  TUNNEL;
+
+  /** The lower-case name that users and JSON see. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public boolean isNode() {
+    return this == MASTER || this == WORKER;
+  }
+}

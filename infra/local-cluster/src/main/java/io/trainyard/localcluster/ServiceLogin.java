@@ -1,0 +1,42 @@
+package io.trainyard.localcluster;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The user name and the password with which the members of a local cluster log in to Kafka,
+ * Cassandra and Redis.
+ *
+ * @param password letters, digits, dashes and underscores only, so that no configuration file needs
+ *     to escape it
+ */
+public record ServiceLogin(String user, String password) {
+  public static final String USER = "trainyard";
+  private static final String KAFKA_MODULE =
+      "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
+          + " password=\"%s\"%s;";
+
+  /** The settings that a Kafka client needs to log in. */
+  public Map<String, String> kafkaClient() {
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put("security.protocol", "SASL_PLAINTEXT");
+    settings.put("sasl.mechanism", "PLAIN");
+    settings.put("sasl.jaas.config", KAFKA_MODULE.formatted(user, password, ""));
+    return settings;
+  }
+
+  /** How a broker logs in to others, and whom it admits. */
+  public String kafkaServer() {
+    return KAFKA_MODULE.formatted(user, password, " user_%s=\"%s\"".formatted(user, password));
+  }
+
+  /** Adds the login to an address such as {@code redis://127.0.0.1:6379}. */
+  public String in(String redisUri) {
+    return redisUri.replaceFirst("://", "://" + user + ":" + password + "@");
+  }
+
+  @Override
+  public String toString() {
+    return "ServiceLogin[" + user + "]";
+  }
+}

@@ -1,0 +1,65 @@
+package io.trainyard.localcluster;
+
+import io.trainyard.localcluster.install.ServiceJava;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Checks whether this computer can run a local cluster, before anything starts. */
+public final class SystemRequirements {
+  private SystemRequirements() {}
+
+  static void check(Topology topology) {
+    check(topology, System.getProperty("os.name"));
+  }
+
+  /** Cassandra 5 has no build for Windows. */
+  public static boolean supportsLocalCluster(String system) {
+    return !system.toLowerCase(Locale.ROOT).startsWith("windows");
+  }
+
+  static void check(Topology topology, String system) {
+    if (!supportsLocalCluster(system)) {
+      throw new LocalClusterException(
+          "A local cluster cannot run on Windows, because Cassandra 5 cannot; use docker compose or"
+              + " a remote cluster.");
+    }
+    ServiceJava java = ServiceJava.ofThisMachine();
+    if (java.find().isEmpty()) {
+      throw new LocalClusterException(java.advice());
+    }
+    Optional<String> missing = missingLoopbackAddress(topology);
+    if (missing.isPresent()) {
+      throw new LocalClusterException(
+          "The full local cluster needs the address "
+              + missing.get()
+              + "; add it with: "
+              + commandToAddAddress(missing.get()));
+    }
+  }
+
+  public static Optional<String> missingLoopbackAddress(Topology topology) {
+    return IntStream.rangeClosed(1, topology.cassandraNodes())
+        .mapToObj(number -> new Service(ServiceKind.CASSANDRA, number).host())
+        .filter(host -> !exists(host))
+        .findFirst();
+  }
+
+  /** The command for macOS. Linux has all of 127.0.0.0/8 already. */
+  public static String commandToAddAddress(String loopback) {
+    return "sudo ifconfig lo0 alias " + loopback + " up";
+  }
+
+  private static boolean exists(String host) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(InetAddress.getByName(host), 0));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.trainyard.localcluster;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Which services a local cluster has. Clusters with the same topology name share a data folder, so
+ * a name must always mean the same brokers and Cassandra nodes. The number of workers may change.
+ *
+ * @param name {@code default}, {@code full} or {@code joined}
+ * @param brokers Kafka brokers, 1 or 3
+ * @param cassandraNodes Cassandra nodes, 1 or 2
+ * @param masters 0 or 1; without a master there are data services only
+ * @param workers 0 to 64, because the tasks topic has 64 partitions
+ */
+public record Topology(String name, int brokers, int cassandraNodes, int masters, int workers) {
+  public static final int MAX_WORKERS = 64;
+  private static final String JOINED = "joined";
+
+  public Topology {
+    if (workers < 0 || workers > MAX_WORKERS) {
+      throw new LocalClusterException(
+          "A local cluster has 1 to " + MAX_WORKERS + " workers, not " + workers + ".");
+    }
+  }
+
+  /** One service of each kind, but two workers. */
+  public static Topology standard() {
+    return new Topology("default", 1, 1, 1, 2);
+  }
+
+  /** Three brokers and two Cassandra nodes, so that data survives the loss of one of them. */
+  public static Topology full() {
+    return new Topology("full", 3, 2, 1, 2);
+  }
+
+  /** Workers on a computer that has joined the cluster of another one. */
+  public static Topology joined(int workers) {
+    return new Topology(JOINED, 0, 0, 0, workers);
+  }
+
+  public boolean isJoined() {
+    return name.equals(JOINED);
+  }
+
+  public Topology withWorkers(int count) {
+    return new Topology(name, brokers, cassandraNodes, masters, count);
+  }
+
+  public Topology withoutNodes() {
+    return new Topology(name, brokers, cassandraNodes, 0, 0);
+  }
+
+  /** How many copies Cassandra keeps of each blob. */
+  public int replicationFactor() {
+    return Math.min(2, cassandraNodes);
+  }
+
+  /** In the order in which status output lists them. */
+  public List<Service> services() {
+    List<Service> services = new ArrayList<>();
+    add(services, ServiceKind.MASTER, masters);
+    add(services, ServiceKind.WORKER, workers);
+    add(services, ServiceKind.KAFKA, brokers);
+    add(services, ServiceKind.CASSANDRA, cassandraNodes);
+    add(services, isJoined() ? ServiceKind.TUNNEL : ServiceKind.REDIS, 1);
+    return List.copyOf(services);
+  }
+
+  private static void add(List<Service> services, ServiceKind kind, int count) {
+    for (int number = 1; number <= count; number++) {
+      services.add(new Service(kind, number));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.trainyard.localcluster.certificate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.PrivateFolder;
+import io.trainyard.localcluster.install.JavaInstallation;
+import io.trainyard.localcluster.install.ServiceJava;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.List;
+
+/**
+ * The key and the self-signed certificate of a cluster, in two PKCS 12 files. They have no validity
+ * period that matters: whoever trusts the certificate knows exactly this one.
+ *
+ * @param keyStore the key with its certificate
+ * @param trustStore the certificate alone
+ */
+public record ClusterCertificate(Path keyStore, Path trustStore) {
+  private static final String ALIAS = "trainyard";
+  private static final String TYPE = "PKCS12";
+  private static final String DAYS = "36500";
+
+  /** The certificate of a local cluster. */
+  public static ClusterCertificate of(LocalClusterFolder folder) throws IOException {
+    return in(folder.root().resolve("certificate"), folder.passwordFile());
+  }
+
+  /**
+   * Returns the certificate in this folder. Creates it if there is none, which takes a second.
+   *
+   * @param passwordFile the file with the password of both stores
+   */
+  static ClusterCertificate in(Path folder, Path passwordFile) throws IOException {
+    ClusterCertificate certificate =
+        new ClusterCertificate(folder.resolve("key.p12"), folder.resolve("trusted.p12"));
+    if (!Files.exists(certificate.keyStore)) {
+      PrivateFolder.create(folder);
+      certificate.create(passwordFile);
+    }
+    return certificate;
+  }
+
+  /** By which other computers recognise the cluster. */
+  public String fingerprint(String password) throws IOException {
+    try {
+      return Fingerprint.of(load(keyStore, password.toCharArray()).getCertificate(ALIAS));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("The certificate " + keyStore + " cannot be read", e);
+    }
+  }
+
+  private void create(Path passwordFile) throws IOException {
+    Path part = keyStore.resolveSibling("key.part");
+    Files.deleteIfExists(part);
+    generate(part, passwordFile);
+    char[] password = Files.readString(passwordFile, UTF_8).strip().toCharArray();
+    try (OutputStream out = Files.newOutputStream(trustStore)) {
+      KeyStore trusted = KeyStore.getInstance(TYPE);
+      trusted.load(null, password);
+      trusted.setCertificateEntry(ALIAS, load(part, password).getCertificate(ALIAS));
+      trusted.store(out, password);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("The certificate " + trustStore + " cannot be written", e);
+    }
+    Files.move(part, keyStore, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Java has no public method that creates a certificate, but each Java has this tool. */
+  private static void generate(Path file, Path passwordFile) throws IOException {
+    Path java =
+        ServiceJava.ofThisMachine().find().orElseGet(JavaInstallation::ofThisProcess).executable();
+    List<String> command =
+        List.of(
+            java.resolveSibling("keytool").toString(),
+            "-genkeypair",
+            "-alias",
+            ALIAS,
+            "-keyalg",
+            "EC",
+            "-groupname",
+            "secp256r1",
+            "-dname",
+            "CN=" + ALIAS,
+            "-validity",
+            DAYS,
+            "-storetype",
+            TYPE,
+            "-keystore",
+            file.toString(),
+            "-storepass:file",
+            passwordFile.toString());
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+    if (process.onExit().join().exitValue() != 0) {
+      throw new LocalClusterException("The cluster's certificate could not be created: " + output);
+    }
+  }
+
+  private static KeyStore load(Path file, char[] password)
+      throws IOException, GeneralSecurityException {
+    try (InputStream in = Files.newInputStream(file)) {
+      KeyStore store = KeyStore.getInstance(TYPE);
+      store.load(in, password);
+      return store;
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.trainyard.localcluster.control;
+
+import io.trainyard.localcluster.install.ClassDataSharing;
+import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
+import io.trainyard.localcluster.install.ClassPath;
+import io.trainyard.localcluster.install.CurrentJava;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.Installation.Program;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Starts the supervisor in the background, detached from the terminal: neither Ctrl+C nor closing
+ * the window stops it.
+ */
+public final class SupervisorLauncher {
+  private static final File NOTHING = new File("/dev/null");
+  private static final long MAX_LOG_BYTES = 5L << 20;
+
+  private final SupervisorOptions options;
+
+  public SupervisorLauncher(SupervisorOptions options) {
+    this.options = options;
+  }
+
+  /**
+   * Returns once {@link SupervisorClient} can connect to the supervisor, or the supervisor has
+   * exited. The supervisor's first line of output marks that moment; nothing reads its later
+   * output.
+   */
+  public Process start() throws IOException {
+    return start(Map.of());
+  }
+
+  /** The same, with values for environment variables that the user has not set. */
+  public Process start(Map<String, String> defaults) throws IOException {
+    Path log = options.home().supervisorLog();
+    if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
+      Files.delete(log);
+    }
+    List<String> command = new ArrayList<>(detachedCommandPrefix());
+    command.add(CurrentJava.path().toString());
+    command.addAll(List.of("-Xms16m", "-Xmx64m", "-Xss512k", "-XX:+UseSerialGC"));
+    command.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:-UsePerfData",
+            "-XX:+DisplayVMOutputToStderr",
+            "-Xshare:auto"));
+    command.add("-Dlogback.configurationFile=supervisor-logback.xml");
+    command.addAll(installationProperty());
+    ClassPath classPath = classPath();
+    ClassDataSharing archive =
+        new ClassDataSharing(Installation.find(), options.home().classArchives());
+    command.addAll(archive.flags(JvmKind.SUPERVISOR, true));
+    command.addAll(List.of("-cp", classPath.text(), SupervisorMain.class.getName()));
+    command.addAll(options.arguments());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    defaults.forEach(builder.environment()::putIfAbsent);
+    Process supervisor =
+        builder
+            .directory(classPath.folder().toFile())
+            .redirectInput(NOTHING)
+            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .start();
+    try (BufferedReader output = supervisor.inputReader()) {
+      output.readLine();
+    }
+    return supervisor;
+  }
+
+  /** In a new session, or in a shell that ignores the terminal's signals. */
+  private static List<String> detachedCommandPrefix() {
+    boolean setsid =
+        Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "setsid")));
+    return setsid
+        ? List.of("setsid")
+        : List.of("sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "supervisor");
+  }
+
+  /** The supervisor has another working folder and must still find the same installation. */
+  private static List<String> installationProperty() {
+    Installation found = Installation.find();
+    if (found instanceof Installation.Distribution distribution) {
+      return List.of("-Dtrainyard.lib=" + distribution.lib());
+    } else if (found instanceof Installation.SourceTree tree) {
+      return List.of("-Dtrainyard.sources=" + tree.root());
+    }
+    throw new IllegalStateException("unknown installation " + found);
+  }
+
+  /** When it runs from the sources, the supervisor uses this process's class path. */
+  private ClassPath classPath() {
+    Installation installation = Installation.find();
+    return installation instanceof Installation.Distribution
+        ? installation.classPath(Program.CLI)
+        : new ClassPath(options.home().folder(), List.of(System.getProperty("java.class.path")));
+  }
+}

@@ -1,0 +1,48 @@
+package io.trainyard.localcluster.control;
+
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.port.RequestedPorts;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The command-line arguments of the supervisor. */
+public record SupervisorOptions(TrainyardHome home, Topology topology, RequestedPorts ports) {
+  private static final int COUNT = 7;
+
+  /**
+   * What to start in this folder. On a computer that has joined the cluster of another one, these
+   * are always workers for that cluster.
+   */
+  public static SupervisorOptions of(TrainyardHome home, Topology topology, RequestedPorts ports) {
+    Topology joined = Topology.joined(topology.workers());
+    boolean isJoined = new LocalClusterFolder(home.localClusterFolder(joined.name())).isJoined();
+    return new SupervisorOptions(home, isJoined ? joined : topology, ports);
+  }
+
+  List<String> arguments() {
+    return List.of(
+        home.folder().toString(),
+        topology.name(),
+        Integer.toString(topology.brokers()),
+        Integer.toString(topology.cassandraNodes()),
+        Integer.toString(topology.masters()),
+        Integer.toString(topology.workers()),
+        ports.text());
+  }
+
+  static SupervisorOptions parse(String[] args) {
+    if (args.length != COUNT) {
+      throw new IllegalArgumentException("only the trainyard command starts the supervisor");
+    }
+    Topology topology =
+        new Topology(args[1], number(args[2]), number(args[3]), number(args[4]), number(args[5]));
+    return new SupervisorOptions(
+        TrainyardHome.open(Path.of(args[0])), topology, RequestedPorts.parse(args[6]));
+  }
+
+  private static int number(String text) {
+    return Integer.parseInt(text);
+  }
+}

@@ -1,0 +1,200 @@
+package io.trainyard.localcluster.control;
+
+import io.trainyard.localcluster.LocalCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.process.ProcessIdentity;
+import io.trainyard.localcluster.process.ProcessMemory;
+import io.trainyard.localcluster.process.ServiceLogFile;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.StartFailure;
+import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the supervisor: opens its HTTP endpoint, then starts the local cluster, and closes both in
+ * reverse order.
+ */
+final class SupervisorRuntime implements SupervisorServer.Commands {
+  private static final Logger LOG = LoggerFactory.getLogger(SupervisorRuntime.class);
+  private static final int EXCERPT_LINES = 12;
+  private static final int SECONDS_AFTER_FAILURE = 20;
+
+  private final SupervisorOptions options;
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
+  private final StatusRevision revision = new StatusRevision();
+  private @Nullable SupervisorServer supervisorServer;
+  private volatile @Nullable LocalCluster cluster;
+  private volatile @Nullable String failure;
+  private volatile List<String> excerpt = List.of();
+  private volatile boolean stopping;
+
+  SupervisorRuntime(SupervisorOptions options) {
+    this.options = options;
+  }
+
+  /** Opens the HTTP endpoint and writes {@code supervisor.json}, so that clients can connect. */
+  void open() throws IOException {
+    supervisorServer = new SupervisorServer(options.home().token(), this, revision);
+    ProcessIdentity self =
+        ProcessIdentity.of(ProcessHandle.current().pid())
+            .orElseThrow(() -> new IOException("the system has no data on this process"));
+    new SupervisorFile(self, supervisorServer.port()).write(options.home().supervisorFile());
+  }
+
+  @Override
+  public void down() {
+    stopRequested.countDown();
+  }
+
+  @Override
+  public String addWorker() throws IOException {
+    return running().workers().add();
+  }
+
+  @Override
+  public void removeWorker(String name) throws IOException {
+    running().workers().remove(name);
+  }
+
+  @Override
+  public void share() throws IOException {
+    running().sharing().open();
+  }
+
+  @Override
+  public void stopSharing() throws IOException {
+    running().sharing().close();
+  }
+
+  private LocalCluster running() {
+    LocalCluster running = cluster;
+    if (running == null || stopping) {
+      throw new LocalClusterException("The local cluster is still starting, or is shutting down.");
+    }
+    return running;
+  }
+
+  /** Starts the cluster and blocks until a shutdown is requested. Returns the exit code. */
+  int runUntilStopped() throws InterruptedException {
+    try {
+      LocalCluster started =
+          LocalCluster.start(
+              options.home(), options.topology(), options.ports(), Installation.find());
+      cluster = started;
+      started.supervisor().onChange(revision::increment);
+      revision.increment();
+      var unused =
+          started.supervisor().outcome().thenAccept(failed -> failed.ifPresent(this::fail));
+    } catch (LocalClusterException e) {
+      fail(String.valueOf(e.getMessage()), List.of());
+    } catch (IOException | RuntimeException e) {
+      LOG.atError().setCause(e).log("the local cluster could not start");
+      fail("The local cluster could not start: " + e, List.of());
+    }
+    stopRequested.await();
+    return failure == null ? 0 : 1;
+  }
+
+  /** Called on the supervisor's thread, which has already started to stop the services. */
+  private void fail(StartFailure failed) {
+    try {
+      fail(failed.message(), new ServiceLogFile(failed.log()).excerpt(EXCERPT_LINES));
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the log of the failed service cannot be read");
+      fail(failed.message(), List.of());
+    }
+  }
+
+  /** Keeps the process alive for a while, so that clients can ask why the start failed. */
+  private void fail(String sentence, List<String> lines) {
+    LOG.error("{}", sentence);
+    excerpt = lines;
+    failure = sentence;
+    revision.increment();
+    Executor later = CompletableFuture.delayedExecutor(SECONDS_AFTER_FAILURE, TimeUnit.SECONDS);
+    var unused =
+        CompletableFuture.runAsync(stopRequested::countDown, later)
+            .whenComplete((done, e) -> LOG.info("exiting after a failed start"));
+  }
+
+  @Override
+  public LocalClusterStatus status() {
+    LocalCluster running = cluster;
+    Snapshot now = running == null ? null : running.supervisor().snapshot();
+    List<ServiceStatus> services = now == null ? List.of() : now.services();
+    return new LocalClusterStatus(
+        phase(now),
+        options.topology().name(),
+        running == null
+            ? options.topology().workers()
+            : running.endpoints().servicesOf(ServiceKind.WORKER).size(),
+        running == null
+            ? options.topology().replicationFactor()
+            : running.endpoints().replicationFactor(),
+        ProcessHandle.current().pid(),
+        services,
+        memory(services),
+        running == null ? null : running.movedAside().map(Path::toString).orElse(null),
+        failure,
+        excerpt);
+  }
+
+  private LocalClusterPhase phase(@Nullable Snapshot now) {
+    if (failure != null) {
+      return LocalClusterPhase.FAILED;
+    } else if (stopping) {
+      return LocalClusterPhase.STOPPING;
+    }
+    // Reports FAILED only once the reason is known, which is a moment later.
+    return now == null || now.phase() == LocalClusterPhase.FAILED
+        ? LocalClusterPhase.STARTING
+        : now.phase();
+  }
+
+  private static Map<String, Long> memory(List<ServiceStatus> services) {
+    Map<String, Long> memory = new HashMap<>();
+    ProcessMemory.residentBytes(ProcessHandle.current().pid())
+        .ifPresent(bytes -> memory.put("supervisor", bytes));
+    for (ServiceStatus service : services) {
+      if (service.pid() != null) {
+        ProcessMemory.residentBytes(service.pid())
+            .ifPresent(bytes -> memory.put(service.name(), bytes));
+      }
+    }
+    return memory;
+  }
+
+  /** Runs as a shutdown hook. No process may be left when it returns. */
+  void close() {
+    stopping = true;
+    revision.increment();
+    LocalCluster running = cluster;
+    try {
+      if (running != null) {
+        running.close();
+      }
+      Files.deleteIfExists(options.home().supervisorFile());
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("the files of the local cluster could not be removed");
+    }
+    SupervisorServer server = supervisorServer;
+    if (server != null) {
+      server.close();
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.trainyard.localcluster.data;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes folders with all their content and measures their size. Never follows links. */
+public final class FileTree {
+  private FileTree() {}
+
+  public static void delete(Path root) throws IOException {
+    if (Files.exists(root)) {
+      Files.walkFileTree(root, new Removal());
+    }
+  }
+
+  /** The total size of all files in bytes. */
+  public static long size(Path root) throws IOException {
+    LongAdder sum = new LongAdder();
+    forEachFile(root, (file, bytes) -> sum.add(bytes));
+    return sum.sum();
+  }
+
+  /** Passes on each file with its size in bytes. Skips files that are deleted meanwhile. */
+  public static void forEachFile(Path root, ObjLongConsumer<Path> action) throws IOException {
+    if (Files.exists(root)) {
+      Files.walkFileTree(root, new Sizes(action));
+    }
+  }
+
+  private static final class Removal extends SimpleFileVisitor<Path> {
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+      Files.deleteIfExists(file);
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
+        throws IOException {
+      if (failure != null) {
+        throw failure;
+      }
+      Files.deleteIfExists(folder);
+      return FileVisitResult.CONTINUE;
+    }
+  }
+
+  private static final class Sizes extends SimpleFileVisitor<Path> {
+    private final ObjLongConsumer<Path> action;
+
+    Sizes(ObjLongConsumer<Path> action) {
+      this.action = action;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+      action.accept(file, attributes.size());
+      return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+      if (failure instanceof NoSuchFileException) {
+        return FileVisitResult.CONTINUE;
+      }
+      throw failure;
+    }
+  }
+}

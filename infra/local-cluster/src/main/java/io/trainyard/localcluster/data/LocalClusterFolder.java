@@ -1,0 +1,140 @@
+package io.trainyard.localcluster.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceLogin;
+import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.localcluster.home.PrivateFolder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The data folder of one topology: the configuration, data, logs and temporary files of its
+ * services. Only the process that holds the {@code HomeLock} may use it.
+ *
+ * @param root {@code box-default} or {@code box-full}
+ */
+public record LocalClusterFolder(Path root) {
+  /** A folder that has this file is a local cluster's data folder. */
+  public static final String FINGERPRINT_FILE = "fingerprint";
+
+  private static final String PASSWORD_FILE = "service-password";
+  private static final DateTimeFormatter STAMP =
+      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+  /**
+   * Creates the folder. Moves the data of another configuration aside and never deletes it.
+   *
+   * @return where the old folder went, if it was moved
+   */
+  public Optional<Path> prepare(DataLayoutFingerprint fingerprint, Clock clock) throws IOException {
+    Optional<Path> aside = Optional.empty();
+    Path mark = root.resolve(FINGERPRINT_FILE);
+    if (Files.exists(mark) && !Files.readString(mark, UTF_8).equals(fingerprint.text())) {
+      Path target =
+          root.resolveSibling(root.getFileName() + ".old-" + STAMP.format(clock.instant()));
+      aside = Optional.of(Files.move(root, target));
+    }
+    PrivateFolder.create(root);
+    PrivateFile.write(mark, fingerprint.text());
+    FileTree.delete(scratch());
+    for (String part : new String[] {"config", "data", "log", "scratch"}) {
+      Files.createDirectories(root.resolve(part));
+    }
+    return aside;
+  }
+
+  /** Kafka's cluster id. It is made once for each folder and is the same for all brokers. */
+  public String kafkaClusterId() throws IOException {
+    return readOrCreate("kafka-cluster-id");
+  }
+
+  /**
+   * How the cluster's members log in to its services. The password is made once for each folder.
+   */
+  public ServiceLogin login() throws IOException {
+    return new ServiceLogin(ServiceLogin.USER, readOrCreate(PASSWORD_FILE));
+  }
+
+  /** The file with the password. */
+  public Path passwordFile() throws IOException {
+    var unused = readOrCreate(PASSWORD_FILE);
+    return root.resolve(PASSWORD_FILE);
+  }
+
+  /** Exists while the cluster is shared: the invitations, and the computers that have joined. */
+  public Path sharedClusterFile() {
+    return root.resolve("shared.json");
+  }
+
+  /** Exists if the folder belongs to the workers of a cluster that this computer has joined. */
+  public Path joinedClusterFile() {
+    return root.resolve("joined.json");
+  }
+
+  public boolean isJoined() {
+    return Files.exists(joinedClusterFile());
+  }
+
+  /** The settings with which Kafka's own tools and other clients log in. */
+  public Path kafkaClientFile() {
+    return root.resolve("kafka-client.properties");
+  }
+
+  private String readOrCreate(String name) throws IOException {
+    Path file = root.resolve(name);
+    if (!Files.exists(file)) {
+      PrivateFile.write(file, randomId());
+    }
+    return Files.readString(file, UTF_8).strip();
+  }
+
+  public Path config(Service service, String file) {
+    return root.resolve("config").resolve(service.name() + "-" + file);
+  }
+
+  public Path data(Service service) {
+    return root.resolve("data").resolve(service.name());
+  }
+
+  public Path log(Service service) {
+    return logs().resolve(service.name() + ".log");
+  }
+
+  public Path logs() {
+    return root.resolve("log");
+  }
+
+  /** Temporary files of one service. Deleted at each start and after each shutdown. */
+  public Path scratch(Service service) throws IOException {
+    return Files.createDirectories(scratch().resolve(service.name()));
+  }
+
+  public Path scratch() {
+    return root.resolve("scratch");
+  }
+
+  public Path startedProcessesFile() {
+    return root.resolve("processes.json");
+  }
+
+  /** 22 characters, and no dash at the start, because Kafka would read it as an option. */
+  private static String randomId() {
+    UUID uuid = UUID.randomUUID();
+    byte[] bytes =
+        ByteBuffer.allocate(16)
+            .putLong(uuid.getMostSignificantBits() & Long.MAX_VALUE)
+            .putLong(uuid.getLeastSignificantBits())
+            .array();
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+}

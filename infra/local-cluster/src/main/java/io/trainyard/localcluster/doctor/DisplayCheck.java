@@ -1,0 +1,73 @@
+package io.trainyard.localcluster.doctor;
+
+import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
+import io.trainyard.localcluster.install.ClassPath;
+import io.trainyard.localcluster.install.CurrentJava;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.Installation.Program;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks whether the control center can open its window. A separate process connects to the display
+ * but opens no window.
+ */
+final class DisplayCheck {
+  static final String NAME = "Screen";
+
+  private static final String MAIN = "io.trainyard.desktop.JavaFxStartCheck";
+  private final Installation installation;
+  private final String display;
+
+  /**
+   * @param display the value of DISPLAY
+   */
+  DisplayCheck(Installation installation, String display) {
+    this.installation = installation;
+    this.display = display;
+  }
+
+  static DoctorFinding none() {
+    return DoctorFinding.warning(
+        NAME,
+        "The control center needs a display; the command line has the same functions",
+        "export DISPLAY=:0");
+  }
+
+  DoctorFinding examine() throws IOException {
+    ClassPath classPath = installation.classPath(Program.DESKTOP);
+    List<String> command =
+        List.of(
+            CurrentJava.path().toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-cp",
+            classPath.text(),
+            MAIN);
+    return judge(new TrialProcess(command, classPath.folder(), Map.of("DISPLAY", display)).run());
+  }
+
+  static DoctorFinding judge(Outcome trial) {
+    if (trial.succeeded()) {
+      return DoctorFinding.ok(NAME, "The control center can open");
+    }
+    if (trial.exitCode() == Outcome.TIMED_OUT) {
+      return DoctorFinding.warning(
+          NAME,
+          "The display did not answer within a minute; is this computer busy?",
+          "trainyard doctor");
+    }
+    Optional<String> library = WindowLibraries.missing(trial.output());
+    if (library.isPresent()) {
+      return DoctorFinding.warning(
+          NAME,
+          "The control center needs " + library.get() + ", which is missing",
+          WindowLibraries.INSTALL);
+    }
+    return DoctorFinding.warning(
+        NAME, "The control center cannot open: " + trial.lastLine(), "export DISPLAY=:0");
+  }
+}

@@ -1,0 +1,149 @@
+package io.trainyard.localcluster.doctor;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
+import io.trainyard.localcluster.port.PortAvailability;
+import io.trainyard.localcluster.port.RequestedPorts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+
+/** Runs all checks of this computer in the order of the report. For one thread. */
+public final class DoctorChecks {
+  private final Map<String, String> environment;
+  private final boolean wantsCompose;
+  private final boolean hasScreen;
+  private final Consumer<DoctorFinding> listener;
+  private final List<DoctorFinding> findings = new ArrayList<>();
+
+  /**
+   * @param environment variables of the user
+   * @param wantsCompose whether the user has chosen the cluster in containers
+   * @param hasScreen whether the environment names a display
+   * @param listener receives each finding at once
+   */
+  public DoctorChecks(
+      Map<String, String> environment,
+      boolean wantsCompose,
+      boolean hasScreen,
+      Consumer<DoctorFinding> listener) {
+    this.environment = environment;
+    this.wantsCompose = wantsCompose;
+    this.hasScreen = hasScreen;
+    this.listener = listener;
+  }
+
+  public List<DoctorFinding> examine() throws InterruptedException {
+    report(JavaVersionCheck.ofThisProcess());
+    Optional<TrainyardHome> home = home();
+    if (home.isPresent()) {
+      report(runCheck(HomeFolderCheck.NAME, new HomeFolderCheck(home.get())::examine));
+      examine(home.get(), Installation.find());
+    }
+    return findings;
+  }
+
+  /** Empty if the Trainyard folder is not usable; the other checks need it. */
+  private Optional<TrainyardHome> home() {
+    try {
+      return Optional.of(TrainyardHome.open(environment).active());
+    } catch (LocalClusterException e) {
+      report(HomeFolderCheck.unusable(String.valueOf(e.getMessage())));
+      return Optional.empty();
+    }
+  }
+
+  private void examine(TrainyardHome home, Installation installation) throws InterruptedException {
+    // This check must run before other processes start. A child process inherits the file that is
+    // open for unpacking, and the system does not run a file that is open for writing.
+    DoctorFinding redis = new RedisCheck(home, installation, variable("PATH")).examine();
+    ExecutorService trials = Executors.newFixedThreadPool(2);
+    try {
+      Future<DoctorFinding> maths =
+          trials.submit(
+              () ->
+                  runCheck(
+                      MathsLibraryCheck.NAME,
+                      new MathsLibraryCheck(new MathsCheckLaunchConfig(home, installation))
+                          ::examine));
+      Future<DoctorFinding> screen =
+          trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
+      Optional<LocalClusterStatus> cluster = cluster(home);
+      report(DiskSpaceCheck.of(home.folder()));
+      report(runCheck(MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster)));
+      report(OpenFilesCheck.ofThisProcess());
+      report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster)));
+      report(redis);
+      report(new MnistSourceCheck(variable(MnistSourceCheck.VARIABLE), home.mnist()).examine());
+      report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster)));
+      report(maths.get());
+      report(screen.get());
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a check of this computer failed", e);
+    } finally {
+      trials.shutdownNow();
+    }
+  }
+
+  private DoctorFinding screen(Installation installation) throws IOException {
+    return hasScreen
+        ? new DisplayCheck(installation, variable("DISPLAY")).examine()
+        : DisplayCheck.none();
+  }
+
+  private PortsCheck ports() {
+    RequestedPorts request = RequestedPorts.parse(variable("TRAINYARD_PORTS"));
+    return new PortsCheck(PortAvailability.ofThisMachine(), PortOwnerFinder::of, request);
+  }
+
+  private DoctorFinding clusters(Optional<LocalClusterStatus> cluster) throws IOException {
+    String system = System.getProperty("os.name");
+    return new SupportedClustersCheck(system, DockerStatus.ofThisComputer())
+        .examine(cluster, wantsCompose);
+  }
+
+  /** The running local cluster, if its supervisor answers. */
+  private Optional<LocalClusterStatus> cluster(TrainyardHome home) {
+    try {
+      return new SupervisorClient(home).status().filter(status -> status.phase().isAlive());
+    } catch (IOException | LocalClusterException e) {
+      report(
+          DoctorFinding.warning(
+              "Box", "The local cluster runs but does not answer", "trainyard down"));
+      return Optional.empty();
+    }
+  }
+
+  private String variable(String variable) {
+    return environment.getOrDefault(variable, "");
+  }
+
+  private void report(DoctorFinding finding) {
+    findings.add(finding);
+    listener.accept(finding);
+  }
+
+  private interface Check {
+    DoctorFinding examine() throws IOException;
+  }
+
+  /** A check that cannot run counts as failed. */
+  private static DoctorFinding runCheck(String check, Check action) {
+    try {
+      return action.examine();
+    } catch (IOException | LocalClusterException e) {
+      return new DoctorFinding(check, Verdict.FAILS, String.valueOf(e.getMessage()), null);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.trainyard.localcluster.doctor;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one check of this computer.
+ *
+ * @param check the stable name of the check
+ * @param found one sentence without a full stop
+ * @param remedy a command that helps; null if nothing needs to be done
+ */
+@JsonPropertyOrder({"check", "verdict", "found", "remedy"})
+public record DoctorFinding(String check, Verdict verdict, String found, @Nullable String remedy) {
+  public static DoctorFinding ok(String check, String found) {
+    return new DoctorFinding(check, Verdict.OK, found, null);
+  }
+
+  public static DoctorFinding warning(String check, String found, @Nullable String remedy) {
+    return new DoctorFinding(check, Verdict.WARNING, found, remedy);
+  }
+
+  public static DoctorFinding fails(String check, String found, String remedy) {
+    return new DoctorFinding(check, Verdict.FAILS, found, remedy);
+  }
+}

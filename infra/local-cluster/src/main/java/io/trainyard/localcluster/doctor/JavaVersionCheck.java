@@ -1,0 +1,57 @@
+package io.trainyard.localcluster.doctor;
+
+import io.trainyard.localcluster.install.CurrentJava;
+import io.trainyard.localcluster.install.JavaInstallation;
+import io.trainyard.localcluster.install.ServiceJava;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Checks the Java version of this process, and the Java that runs the services. */
+final class JavaVersionCheck {
+  static final String NAME = "Java";
+  private static final String REMEDY = "export JAVA_HOME=/path/to/jdk-17";
+
+  private JavaVersionCheck() {}
+
+  static DoctorFinding ofThisProcess() {
+    ServiceJava services = ServiceJava.ofThisMachine();
+    return judge(
+        Runtime.version(),
+        System.getProperty("java.vendor", ""),
+        CurrentJava.path(),
+        services.find(),
+        services.advice());
+  }
+
+  /**
+   * Judges a Java.
+   *
+   * @param program the java executable of this process
+   * @param services the Java for the services; empty if there is none
+   * @param advice what to do then
+   */
+  static DoctorFinding judge(
+      Runtime.Version version,
+      String vendor,
+      Path program,
+      Optional<JavaInstallation> services,
+      String advice) {
+    String java = "Java " + number(version) + (vendor.isBlank() ? "" : " from " + vendor);
+    if (!Files.isExecutable(program)) {
+      return DoctorFinding.fails(
+          NAME, java + " has no executable file " + program + " to start the services", REMEDY);
+    }
+    if (services.isEmpty()) {
+      return DoctorFinding.fails(NAME, java + ". " + advice, REMEDY);
+    }
+    Path other = services.get().executable();
+    return DoctorFinding.ok(
+        NAME, java + ", " + program + (other.equals(program) ? "" : "; the services use " + other));
+  }
+
+  /** The version without the build number. */
+  private static String number(Runtime.Version version) {
+    return version.version().stream().map(String::valueOf).reduce((a, b) -> a + "." + b).orElse("");
+  }
+}

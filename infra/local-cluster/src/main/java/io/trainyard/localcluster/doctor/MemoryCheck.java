@@ -1,0 +1,81 @@
+package io.trainyard.localcluster.doctor;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.trainyard.localcluster.ByteSize;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Checks whether the local cluster fits into the memory.
+ *
+ * @param total bytes of memory of this computer, or of the container of this process
+ * @param available bytes that programs can still use; the total if the system does not report them
+ */
+record MemoryCheck(long total, long available) {
+  static final String NAME = "Memory";
+
+  /** Measured after a training; see docs/performance.md. */
+  private static final long DEFAULT_CLUSTER = 2_400_000_000L;
+
+  private static final long FULL_CLUSTER = 3_500_000_000L;
+
+  /** With one worker. */
+  private static final long SMALL_CLUSTER = 1_900_000_000L;
+
+  private static final Path MEMORY = Path.of("/proc/meminfo");
+
+  static MemoryCheck ofThisComputer() throws IOException {
+    long total =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return new MemoryCheck(total, Math.min(total, reportedAvailable().orElse(total)));
+  }
+
+  private static Optional<Long> reportedAvailable() throws IOException {
+    if (!Files.isReadable(MEMORY)) {
+      return Optional.empty();
+    }
+    return Files.readAllLines(MEMORY, US_ASCII).stream()
+        .filter(line -> line.startsWith("MemAvailable:"))
+        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+        .findFirst();
+  }
+
+  DoctorFinding examine(Optional<LocalClusterStatus> cluster) {
+    if (cluster.isPresent()) {
+      String used = ByteSize.text(cluster.get().totalMemory());
+      return DoctorFinding.ok(
+          NAME, "The running local cluster uses " + used + " of " + ByteSize.text(total));
+    }
+    String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
+    if (total < SMALL_CLUSTER) {
+      return DoctorFinding.fails(
+          NAME,
+          found + ", which is too little for a local cluster; use the cluster of another computer",
+          "trainyard desktop");
+    }
+    if (available < SMALL_CLUSTER) {
+      return DoctorFinding.warning(
+          NAME,
+          "%s, but a cluster with one worker needs %s; close other programs"
+              .formatted(found, ByteSize.text(SMALL_CLUSTER)),
+          "ps -A -o rss,comm | sort -rn | head");
+    }
+    if (available < DEFAULT_CLUSTER) {
+      return DoctorFinding.warning(
+          NAME,
+          "%s, but the default cluster needs %s; start it with one worker"
+              .formatted(found, ByteSize.text(DEFAULT_CLUSTER)),
+          "trainyard up --workers 1");
+    }
+    return DoctorFinding.ok(
+        NAME,
+        found
+            + (available < FULL_CLUSTER ? ", which is too little for the full local cluster" : ""));
+  }
+}

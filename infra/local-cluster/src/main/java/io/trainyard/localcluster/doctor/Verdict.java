@@ -1,0 +1,9 @@
+package io.trainyard.localcluster.doctor;
+
+/** How serious a finding is; the worst value comes last. */
+public enum Verdict {
+  OK,
+  /** Trainyard runs, but with limits. */
+  WARNING,
+  FAILS
+}

@@ -1,0 +1,33 @@
+package io.trainyard.localcluster.home;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes files that only their owner can read. Thread-safe. */
+public final class PrivateFile {
+  private PrivateFile() {}
+
+  /**
+   * Replaces the file atomically: readers see either the old text or the new one. The text is on
+   * disk before it gets its name; otherwise, the file could be empty after a power cut.
+   */
+  public static void write(Path file, String text) throws IOException {
+    Path part =
+        Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".part");
+    try {
+      if (part.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rw-------"));
+      }
+      Files.writeString(part, text, UTF_8, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+}

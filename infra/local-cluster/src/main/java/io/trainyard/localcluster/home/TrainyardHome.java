@@ -1,0 +1,134 @@
+package io.trainyard.localcluster.home;
+
+import io.trainyard.localcluster.LocalClusterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * The folder where Trainyard keeps all data of one user. Opening it creates the folder and the
+ * access token if they are missing. Immutable.
+ *
+ * @param folder absolute
+ */
+public record TrainyardHome(Path folder) {
+  /**
+   * Opens the home folder of the user with this environment.
+   *
+   * @param environment {@code TRAINYARD_HOME} names the folder; the default is {@code ~/.trainyard}
+   * @throws LocalClusterException if the folder cannot be written
+   */
+  public static TrainyardHome open(Map<String, String> environment) {
+    String named = environment.getOrDefault("TRAINYARD_HOME", "");
+    return open(
+        named.isBlank() ? Path.of(System.getProperty("user.home"), ".trainyard") : Path.of(named));
+  }
+
+  /**
+   * Opens this folder as home folder.
+   *
+   * @throws LocalClusterException if it cannot be written
+   */
+  public static TrainyardHome open(Path folder) {
+    TrainyardHome home = new TrainyardHome(folder.toAbsolutePath().normalize());
+    try {
+      Files.createDirectories(home.folder);
+      home.token();
+      return home;
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "The folder "
+              + home.folder
+              + " cannot be written; set TRAINYARD_HOME to a folder of your own. ("
+              + reason(e)
+              + ")",
+          e);
+    }
+  }
+
+  /**
+   * The folder of the cluster that commands use: this one, or the one for the cluster of another
+   * computer, while this computer has joined it.
+   */
+  public TrainyardHome active() {
+    TrainyardHome joined = new TrainyardHome(joined());
+    return Files.exists(joined.joinedClusterFile()) ? joined : this;
+  }
+
+  /** Exists while this folder is for the cluster of another computer. */
+  public Path joinedClusterFile() {
+    return localClusterFolder("joined").resolve("joined.json");
+  }
+
+  /** The folder for the cluster of another computer. */
+  public Path joined() {
+    return folder.resolve("joined");
+  }
+
+  /** The bearer token. Created at first use. */
+  public LocalAccessToken token() throws IOException {
+    return LocalAccessToken.in(folder);
+  }
+
+  public Path tokenFile() {
+    return folder.resolve(LocalAccessToken.FILE);
+  }
+
+  /** The file for {@code curl -H @file}. */
+  public Path authHeaderFile() {
+    return folder.resolve(LocalAccessToken.HEADER_FILE);
+  }
+
+  /** The addresses of the running local cluster. The file exists only while it runs. */
+  public Path clusterFile() {
+    return folder.resolve("cluster.json");
+  }
+
+  /** The address of the running supervisor. The file may be left from a crash. */
+  public Path supervisorFile() {
+    return folder.resolve("supervisor.json");
+  }
+
+  public Path supervisorLog() {
+    return folder.resolve("supervisor.log");
+  }
+
+  /** The lock of the supervisor process, which it takes before it starts the cluster. */
+  public Path supervisorLock() {
+    return folder.resolve("supervisor.lock");
+  }
+
+  /** The lock of the process that runs a local cluster in this folder. */
+  public Path clusterLock() {
+    return folder.resolve("box.lock");
+  }
+
+  /** Class archives for this computer's Java. May be deleted at any time. */
+  public Path classArchives() {
+    return folder.resolve("cache").resolve("classes");
+  }
+
+  /** The unpacked maths library. May be deleted while no local cluster runs. */
+  public Path mathsLibrary() {
+    return folder.resolve("cache").resolve("natives");
+  }
+
+  /** The downloaded MNIST files. */
+  public Path mnist() {
+    return folder.resolve("cache").resolve("mnist");
+  }
+
+  /** The secrets of the cluster in containers, if Trainyard is installed as a package. */
+  public Path composeSecrets() {
+    return folder.resolve("compose");
+  }
+
+  public Path localClusterFolder(String topology) {
+    return folder.resolve("box-" + topology);
+  }
+
+  private static String reason(IOException e) {
+    return e.getClass().getSimpleName() + ": " + e.getMessage();
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.localcluster.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** An installed Java: its {@code java} executable and its version, such as {@code 17.0.12+7}. */
+public record JavaInstallation(Path executable, String version) {
+  private static final Pattern RUNTIME_VERSION =
+      Pattern.compile("^JAVA_RUNTIME_VERSION=\"([^\"]+)\"", Pattern.MULTILINE);
+  private static final Pattern VERSION =
+      Pattern.compile("^JAVA_VERSION=\"([^\"]+)\"", Pattern.MULTILINE);
+
+  /** The Java that runs this process. */
+  public static JavaInstallation ofThisProcess() {
+    return new JavaInstallation(CurrentJava.path(), Runtime.version().toString());
+  }
+
+  /** The Java in a folder such as {@code JAVA_HOME}; empty if there is none. */
+  static Optional<JavaInstallation> in(Path home) {
+    Path executable = home.resolve("bin/java");
+    Path release = home.resolve("release");
+    if (!Files.isExecutable(executable) || !Files.isReadable(release)) {
+      return Optional.empty();
+    }
+    try {
+      String text = Files.readString(release);
+      return group(RUNTIME_VERSION, text)
+          .or(() -> group(VERSION, text))
+          .map(version -> new JavaInstallation(executable, version));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> group(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+  }
+
+  /** The first number of the version, such as 17. */
+  public int feature() {
+    Matcher number = Pattern.compile("\\d+").matcher(version);
+    return number.find() ? Integer.parseInt(number.group()) : 0;
+  }
+}

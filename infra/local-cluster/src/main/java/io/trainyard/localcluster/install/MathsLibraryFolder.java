@@ -1,0 +1,68 @@
+package io.trainyard.localcluster.install;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.install.Installation.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The folder with the unpacked native code of the maths library. Unpacking takes two seconds of
+ * processor time and 445 MB. The library itself checks the folder and unpacks missing files.
+ *
+ * @param installation its folder is preferred
+ * @param userFolder the user's folder, if the installation has none that fits
+ */
+public record MathsLibraryFolder(Installation installation, Path userFolder) {
+
+  /** Skips a folder that is not writable, because the library would ignore it without a message. */
+  public Path folder() {
+    return installation
+        .natives()
+        .filter(folder -> Files.isWritable(folder) && fits(folder))
+        .orElse(userFolder);
+  }
+
+  /** Whether an installation has an unpacked library that fits its jars. */
+  public static boolean isPackagedIn(Installation installation) {
+    return installation
+        .natives()
+        .filter(new MathsLibraryFolder(installation, Path.of(""))::fits)
+        .isPresent();
+  }
+
+  /**
+   * Moves the library that a rehearsal start unpacked on the same disk, if the installation has
+   * none that fits.
+   */
+  public static void moveIntoInstallation(Installation installation, Path unpacked)
+      throws IOException {
+    Path folder = installation.natives().orElseThrow();
+    if (Files.isDirectory(unpacked) && !isPackagedIn(installation)) {
+      FileTree.delete(folder);
+      Files.move(unpacked, folder);
+    }
+  }
+
+  /** The library makes one folder for each jar, named like the jar with its version. */
+  private boolean fits(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return false;
+    }
+    Path jars = installation.jars(Program.NODE);
+    try (Stream<Path> parts = Files.list(folder)) {
+      Optional<Path> foreign =
+          parts
+              .filter(Files::isDirectory)
+              .filter(part -> !Files.exists(jars.resolve(part.getFileName())))
+              .findAny();
+      return foreign.isEmpty();
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "The folder " + folder + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+}

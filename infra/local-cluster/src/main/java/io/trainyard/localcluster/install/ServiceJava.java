@@ -1,0 +1,118 @@
+package io.trainyard.localcluster.install;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the Java for the services of the local cluster. Cassandra 5 runs on Java 17 only, so all
+ * services use it. The command and the control center run on any later version, too.
+ */
+public final class ServiceJava {
+  private static final int NEEDED = 17;
+
+  /** Folders in which systems and tools install one or more Javas. */
+  private static final List<String> SYSTEM_FOLDERS =
+      List.of("usr/lib/jvm", "usr/lib64/jvm", "usr/java", "opt/java", "opt");
+
+  private static final List<String> USER_FOLDERS =
+      List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
+
+  /** Where a Java for macOS is inside of its folder. */
+  private static final String MAC_HOME = "Contents/Home";
+
+  private static final List<String> MAC_FOLDERS =
+      List.of(
+          "Library/Java/JavaVirtualMachines",
+          "opt/homebrew/opt/openjdk@17/libexec",
+          "usr/local/opt/openjdk@17/libexec");
+
+  private final JavaInstallation own;
+  private final Map<String, String> environment;
+  private final Path root;
+  private final Path userHome;
+
+  /**
+   * @param root the root folder of the file system, which tests replace
+   */
+  ServiceJava(JavaInstallation own, Map<String, String> environment, Path root, Path userHome) {
+    this.own = own;
+    this.environment = environment;
+    this.root = root;
+    this.userHome = userHome;
+  }
+
+  public static ServiceJava ofThisMachine() {
+    return new ServiceJava(
+        JavaInstallation.ofThisProcess(),
+        System.getenv(),
+        Path.of("/"),
+        Path.of(System.getProperty("user.home", "")));
+  }
+
+  /** The Java of this process if it fits, otherwise an installed one that does. */
+  public Optional<JavaInstallation> find() {
+    return own.feature() == NEEDED
+        ? Optional.of(own)
+        : homes()
+            .flatMap(home -> JavaInstallation.in(home).stream())
+            .filter(java -> java.feature() == NEEDED)
+            .findFirst();
+  }
+
+  /** What to do if there is none. */
+  public String advice() {
+    return "Cassandra needs Java "
+        + NEEDED
+        + ", but only Java "
+        + own.feature()
+        + " was found; install a JDK "
+        + NEEDED
+        + " with your system's packages or from https://adoptium.net.";
+  }
+
+  private Stream<Path> homes() {
+    Stream<Path> chosen = Stream.ofNullable(environment.get("JAVA_HOME")).map(Path::of);
+    Stream<Path> onPath =
+        Stream.of(environment.getOrDefault("PATH", "").split(":", -1))
+            .filter(folder -> !folder.isEmpty())
+            .flatMap(folder -> homeOf(Path.of(folder, "java")).stream());
+    Stream<Path> ofSystem =
+        SYSTEM_FOLDERS.stream().flatMap(folder -> foldersIn(root.resolve(folder)).stream());
+    Stream<Path> ofUser =
+        USER_FOLDERS.stream().flatMap(folder -> foldersIn(userHome.resolve(folder)).stream());
+    Stream<Path> ofMac =
+        MAC_FOLDERS.stream()
+            .flatMap(folder -> foldersIn(root.resolve(folder)).stream())
+            .map(folder -> folder.resolve(MAC_HOME));
+    return Stream.of(chosen, onPath, ofSystem, ofUser, ofMac).flatMap(homes -> homes);
+  }
+
+  /** The folder of the Java to which a program on the search path belongs. */
+  private static Optional<Path> homeOf(Path program) {
+    try {
+      return Files.isExecutable(program)
+          ? Optional.ofNullable(program.toRealPath().getParent()).map(Path::getParent)
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<Path> foldersIn(Path parent) {
+    List<Path> folders = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, Files::isDirectory)) {
+      found.forEach(folders::add);
+    } catch (IOException e) {
+      return List.of(); // Most of these folders do not exist.
+    }
+    folders.sort(null);
+    return folders;
+  }
+}

@@ -1,0 +1,46 @@
+package io.trainyard.localcluster.launch;
+
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.ClassDataSharing;
+import io.trainyard.localcluster.install.ClassPath;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.Installation.Program;
+import io.trainyard.localcluster.install.MathsLibraryFolder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How to start a process that checks the maths library: it has the settings of a worker, loads the
+ * library, prints the result and exits. If the library is not unpacked yet, this process unpacks
+ * it.
+ */
+public record MathsCheckLaunchConfig(TrainyardHome home, Installation installation) {
+  public List<String> command(Path scratch) {
+    ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
+    return new JavaCommandLine(scratch, scratch)
+        .add(NodeJvmTuning.forThisMachine().workerFlags(natives()))
+        .add("-XX:TieredStopAtLevel=1")
+        .add(archives.flags(ClassDataSharing.JvmKind.WORKER, false))
+        .run(classPath(), NodeLaunchConfig.MAIN, "--maths");
+  }
+
+  /** Environment variables in addition to those of this process. */
+  public Map<String, String> environment() {
+    return NodeJvmTuning.forThisMachine().environment();
+  }
+
+  /** The working folder that the process needs. */
+  public Path folder() {
+    return classPath().folder();
+  }
+
+  /** The folder of the unpacked library, which may not exist yet. */
+  public Path natives() {
+    return new MathsLibraryFolder(installation, home.mathsLibrary()).folder();
+  }
+
+  private ClassPath classPath() {
+    return installation.classPath(Program.NODE);
+  }
+}

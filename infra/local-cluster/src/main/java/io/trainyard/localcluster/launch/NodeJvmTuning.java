@@ -1,0 +1,98 @@
+package io.trainyard.localcluster.launch;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * JVM flags and environment variables for nodes. The maths library gets one thread for each worker:
+ * two threads are slower on small networks, so a second worker makes better use of a second core.
+ *
+ * @param cpuFlags the features of the processor, as Linux names them; empty if unknown
+ */
+public record NodeJvmTuning(Set<String> cpuFlags) {
+  /**
+   * All these features must be there before a core type is forced. OpenBLAS does not check a forced
+   * core type, and the process would die of SIGILL.
+   */
+  private static final Set<String> SKYLAKE_X =
+      Set.of("avx512f", "avx512bw", "avx512dq", "avx512cd", "avx512vl");
+
+  private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
+
+  public static NodeJvmTuning forThisMachine() {
+    if (!Files.isReadable(CPU_INFO)) {
+      return new NodeJvmTuning(Set.of());
+    }
+    try (var lines = Files.lines(CPU_INFO, US_ASCII)) {
+      return new NodeJvmTuning(
+          lines
+              .filter(line -> line.startsWith("flags"))
+              .findFirst()
+              .map(line -> (Set<String>) new HashSet<>(Arrays.asList(line.split("\\s+", -1))))
+              .orElse(Set.of()));
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  /** Native libraries read these variables when the process starts, so they cannot be set later. */
+  Map<String, String> environment() {
+    Map<String, String> environment = new HashMap<>();
+    environment.put("OMP_NUM_THREADS", "1");
+    environment.put("OPENBLAS_NUM_THREADS", "1");
+    if (cpuFlags.containsAll(SKYLAKE_X)) {
+      environment.put("OPENBLAS_CORETYPE", "SkylakeX");
+    }
+    return environment;
+  }
+
+  List<String> workerFlags(Path natives) {
+    return List.of(
+        // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
+        // copied to the old one, and each loading would cause a full garbage collection that
+        // delays all reads. The networks that workers exchange are smaller and soon garbage.
+        "-XX:PretenureSizeThreshold=4500k",
+        "-XX:NewSize=43m",
+        "-Xms256m",
+        "-Xmx640m",
+        // The size of a node's classes. From the default size, each increase is a full collection.
+        "-XX:MetaspaceSize=96m",
+        "-XX:MaxDirectMemorySize=256m",
+        // The optimising compiler would take a sixth of a core from the first runs, mostly for code
+        // that gains nothing. Vectors need it, so their code keeps about the usual thresholds.
+        "-XX:Tier4InvocationThreshold=100000",
+        "-XX:Tier4CompileThreshold=200000",
+        "-XX:CompileCommand=quiet",
+        "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
+        "--add-modules=jdk.incubator.vector",
+        "-Dorg.bytedeco.javacpp.maxbytes=1536m",
+        "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
+        "-Dorg.bytedeco.javacpp.cachedir=" + natives,
+        "-Dorg.eclipse.deeplearning4j.helpers.disable=false");
+  }
+
+  /** The master predicts with models but does not train them. */
+  List<String> masterFlags(Path natives) {
+    return List.of(
+        "-XX:TieredStopAtLevel=1",
+        // It decodes images and must not need a display for that.
+        "-Djava.awt.headless=true",
+        "-XX:MetaspaceSize=96m",
+        "-Xms96m",
+        "-Xmx384m",
+        "-XX:MaxDirectMemorySize=256m",
+        "-Dorg.bytedeco.javacpp.maxbytes=512m",
+        "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
+        "-Dorg.bytedeco.javacpp.cachedir=" + natives,
+        "-Dorg.eclipse.deeplearning4j.helpers.disable=false");
+  }
+}

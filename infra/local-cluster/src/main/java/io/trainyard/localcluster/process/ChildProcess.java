@@ -1,0 +1,71 @@
+package io.trainyard.localcluster.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A child process of this JVM. Its standard input stays open while this JVM lives, so that the
+ * child notices when this JVM crashes. Thread-safe.
+ */
+public final class ChildProcess implements ServiceProcess {
+  private final Process process;
+
+  private ChildProcess(Process process) {
+    this.process = process;
+  }
+
+  public static ChildProcess start(LaunchSpec launchSpec) throws IOException {
+    ServiceLogFile log = new ServiceLogFile(launchSpec.log());
+    log.rotateIfLarge();
+    ProcessBuilder builder =
+        new ProcessBuilder(launchSpec.command())
+            .directory(launchSpec.folder().toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(launchSpec.log().toFile()));
+    builder.environment().keySet().removeAll(launchSpec.removedVariables());
+    builder.environment().putAll(launchSpec.environment());
+    Process process = builder.start();
+    var unused = process.onExit().thenAccept(ChildProcess::closeInput);
+    return new ChildProcess(process);
+  }
+
+  @Override
+  public long pid() {
+    return process.pid();
+  }
+
+  @Override
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  @Override
+  public int exitCode() {
+    return process.exitValue();
+  }
+
+  @Override
+  public Optional<Duration> cpuTime() {
+    return process.info().totalCpuDuration();
+  }
+
+  @Override
+  public void terminate() {
+    process.destroy();
+  }
+
+  @Override
+  public void kill() {
+    process.destroyForcibly();
+  }
+
+  private static void closeInput(Process ended) {
+    try {
+      ended.getOutputStream().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.localcluster.readiness;
+
+import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceEndpoints;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.ServiceLogin;
+import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import java.io.IOException;
+
+/**
+ * Checks whether a service is ready, with a request in its own protocol. A service of another
+ * cluster on the same port does not count. Blocks for a few seconds at most.
+ */
+@FunctionalInterface
+public interface ReadinessCheck {
+  boolean isReady();
+
+  /** Forgets what it knows of a process that has ended. */
+  default void reset() {}
+
+  /**
+   * Creates the check of a service.
+   *
+   * @param folder the data folder of the cluster, by which a service is recognised
+   */
+  static ReadinessCheck of(Service service, ServiceEndpoints endpoints, LocalClusterFolder folder)
+      throws IOException {
+    int port = service.kind() == ServiceKind.TUNNEL ? 0 : endpoints.port(service);
+    ServiceLogin login = folder.login();
+    return switch (service.kind()) {
+      case KAFKA ->
+          new KafkaReadinessCheck(
+              service.host(), port, service.number(), folder.kafkaClusterId(), login);
+      case CASSANDRA ->
+          new CassandraReadinessCheck(
+              service.host(),
+              port,
+              endpoints.servicesOf(ServiceKind.CASSANDRA).size() - 1,
+              folder.data(service).resolve("commitlog").toString(),
+              login);
+      case REDIS ->
+          new RedisReadinessCheck(
+              service.host(), port, folder.scratch(service).toRealPath().toString(), login);
+      case MASTER, WORKER ->
+          new NodeReadinessCheck(endpoints.address(service), folder.kafkaClusterId());
+      case GATEWAY ->
+          new GatewayReadinessCheck(
+              port, ClusterCertificate.of(folder).fingerprint(login.password()), login);
+      // The master answers only if the whole way to it works.
+      case TUNNEL ->
+          new NodeReadinessCheck(
+              endpoints.address(new Service(ServiceKind.MASTER, 1)), folder.kafkaClusterId());
+    };
+  }
+}

@@ -1,0 +1,111 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.home.PrivateFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The invitations to a cluster and the computers that have joined it, in a file that exists while
+ * the cluster is shared. Only the gateway changes it. Thread-safe.
+ */
+final class ClusterMembers {
+  static final Duration INVITATION_VALID = Duration.ofHours(24);
+
+  private final Path file;
+  private final Clock clock;
+  private Content content;
+
+  /** Secrets are stored as hashes. */
+  private record Content(List<Invitation> invitations, List<Computer> computers) {}
+
+  private record Invitation(String secretHash, Instant until) {}
+
+  private record Computer(String name, String secretHash, Instant joined) {}
+
+  /**
+   * @param file which is empty if nobody has been invited yet
+   */
+  ClusterMembers(Path file, Clock clock) throws IOException {
+    this.file = file;
+    this.clock = clock;
+    this.content =
+        Files.size(file) > 0
+            ? Json.read(Files.readAllBytes(file), Content.class)
+            : new Content(List.of(), List.of());
+  }
+
+  /** Returns the secret of a new invitation, which admits one computer. */
+  synchronized String invite() throws IOException {
+    String secret = Secrets.random();
+    List<Invitation> invitations = new ArrayList<>(content.invitations());
+    invitations.removeIf(old -> old.until().isBefore(clock.instant()));
+    invitations.add(new Invitation(Secrets.hash(secret), clock.instant().plus(INVITATION_VALID)));
+    save(new Content(invitations, content.computers()));
+    return secret;
+  }
+
+  /**
+   * Uses up an invitation.
+   *
+   * @return the secret of the computer
+   * @throws GatewayRefusal if there is no such invitation, or the name is taken
+   */
+  synchronized String join(String invitation, String name) throws IOException {
+    String hash = Secrets.hash(invitation);
+    Invitation found =
+        content.invitations().stream()
+            .filter(one -> one.secretHash().equals(hash) && one.until().isAfter(clock.instant()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new GatewayRefusal(
+                        "The token is wrong, used or more than 24 hours old; type `trainyard up"
+                            + " --share` on the other computer to get a new one."));
+    if (content.computers().stream().anyMatch(computer -> computer.name().equals(name))) {
+      throw new GatewayRefusal(
+          "A computer named "
+              + name
+              + " has already joined this cluster; choose another name with --name.");
+    }
+    String secret = Secrets.random();
+    List<Invitation> invitations = new ArrayList<>(content.invitations());
+    invitations.remove(found);
+    List<Computer> computers = new ArrayList<>(content.computers());
+    computers.add(new Computer(name, Secrets.hash(secret), clock.instant()));
+    save(new Content(invitations, computers));
+    return secret;
+  }
+
+  /** The name of the computer with this secret. */
+  synchronized Optional<String> computer(String secret) {
+    String hash = Secrets.hash(secret);
+    return content.computers().stream()
+        .filter(computer -> computer.secretHash().equals(hash))
+        .map(Computer::name)
+        .findFirst();
+  }
+
+  synchronized void remove(String name) throws IOException {
+    save(
+        new Content(
+            content.invitations(),
+            content.computers().stream().filter(one -> !one.name().equals(name)).toList()));
+  }
+
+  /** Without the file, the cluster is no longer shared, and this process is about to end. */
+  private void save(Content next) throws IOException {
+    if (!Files.exists(file)) {
+      throw new GatewayRefusal("The cluster is no longer shared.");
+    }
+    PrivateFile.write(file, Json.pretty(next) + "\n");
+    content = next;
+  }
+}

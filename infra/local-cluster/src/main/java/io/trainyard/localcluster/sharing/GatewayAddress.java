@@ -1,0 +1,83 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.port.PortAllocator;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+
+/** The address of a shared cluster, as users type it. */
+public record GatewayAddress(String host, int port) {
+  private static final Pattern TEXT =
+      Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:.]+])(?::(\\d{1,5}))?");
+
+  private static final int HIGHEST_PORT = 65_535;
+  private static final int DEFAULT_PORT =
+      PortAllocator.defaultPort(new Service(ServiceKind.GATEWAY, 1));
+
+  public static GatewayAddress parse(String text) {
+    Matcher matcher = TEXT.matcher(text.strip());
+    if (!matcher.matches()
+        || (matcher.group(2) != null && Integer.parseInt(matcher.group(2)) > HIGHEST_PORT)) {
+      throw new LocalClusterException(
+          "\"" + text + "\" is no address; write it as in 192.168.1.20:7443.");
+    }
+    String port = matcher.group(2);
+    return new GatewayAddress(
+        matcher.group(1), port == null ? DEFAULT_PORT : Integer.parseInt(port));
+  }
+
+  public String text() {
+    return host + ":" + port;
+  }
+
+  /** A request to the gateway. */
+  @FunctionalInterface
+  public interface Request<T> {
+    T send(GatewayClient client) throws IOException;
+  }
+
+  /**
+   * Sends a request.
+   *
+   * @throws LocalClusterException with the likely reason if the gateway cannot be reached
+   */
+  public <T> T call(String fingerprint, Request<T> request) {
+    try {
+      return request.send(new GatewayClient(host, port, fingerprint));
+    } catch (UnknownHostException e) {
+      throw new LocalClusterException(
+          "There is no computer named " + host + " in this network.", e);
+    } catch (SSLException e) {
+      throw new LocalClusterException(
+          "The computer at "
+              + text()
+              + " is not the one that made the token; check the address, or get a new token.",
+          e);
+    } catch (ConnectException e) {
+      throw new LocalClusterException(
+          "Nothing answers at "
+              + text()
+              + "; check the address, and that the cluster is running and shared there.",
+          e);
+    } catch (SocketTimeoutException | NoRouteToHostException e) {
+      throw new LocalClusterException(
+          text()
+              + " cannot be reached; check the address and the network. If the other computer has a"
+              + " firewall, allow connections to port "
+              + port
+              + ".",
+          e);
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "The connection to " + text() + " failed: " + e.getMessage() + ".", e);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.trainyard.localcluster.sharing;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gateway's answer to a request, one line of JSON.
+ *
+ * @param problem a sentence for the user if the request was refused
+ * @param secret that of a new token
+ * @param membership what a computer needs that has joined
+ * @param services the current addresses of the services on the sharing computer
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record GatewayAnswer(
+    @Nullable String problem,
+    @Nullable String secret,
+    @Nullable Membership membership,
+    @Nullable Map<String, String> services) {
+  static final GatewayAnswer OK = new GatewayAnswer(null, null, null, null);
+
+  static GatewayAnswer refused(String problem) {
+    return new GatewayAnswer(problem, null, null, null);
+  }
+
+  static GatewayAnswer invited(String secret) {
+    return new GatewayAnswer(null, secret, null, null);
+  }
+
+  static GatewayAnswer joined(Membership membership) {
+    return new GatewayAnswer(null, null, membership, null);
+  }
+
+  static GatewayAnswer reachable(Map<String, String> services) {
+    return new GatewayAnswer(null, null, null, services);
+  }
+
+  @Override
+  public String toString() {
+    return "GatewayAnswer[" + problem + "]";
+  }
+}

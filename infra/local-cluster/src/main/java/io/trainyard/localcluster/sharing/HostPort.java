@@ -1,0 +1,14 @@
+package io.trainyard.localcluster.sharing;
+
+import java.net.InetSocketAddress;
+
+/** Reads addresses such as {@code 127.0.0.1:9092} from configuration files. */
+final class HostPort {
+  private HostPort() {}
+
+  static InetSocketAddress parse(String text) {
+    int colon = text.lastIndexOf(':');
+    return new InetSocketAddress(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
+}

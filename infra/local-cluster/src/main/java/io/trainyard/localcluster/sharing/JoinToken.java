@@ -1,0 +1,34 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.localcluster.LocalClusterException;
+import java.util.regex.Pattern;
+
+/**
+ * Admits one computer to a cluster, and lets it recognise the cluster.
+ *
+ * @param secret proves that the computer was invited
+ * @param fingerprint of the certificate of the cluster
+ */
+public record JoinToken(String secret, String fingerprint) {
+  private static final int PART = 22;
+  private static final Pattern TEXT = Pattern.compile("[\\w-]{" + 2 * PART + "}");
+
+  /** Accepts blanks and line breaks, which copying can add. */
+  public static JoinToken parse(String text) {
+    String token = text.replaceAll("\\s", "");
+    if (!TEXT.matcher(token).matches()) {
+      throw new LocalClusterException(
+          "The token is not complete; copy the whole line that `trainyard up --share` printed.");
+    }
+    return new JoinToken(token.substring(0, PART), token.substring(PART));
+  }
+
+  public String text() {
+    return secret + fingerprint;
+  }
+
+  @Override
+  public String toString() {
+    return "JoinToken[secret]";
+  }
+}

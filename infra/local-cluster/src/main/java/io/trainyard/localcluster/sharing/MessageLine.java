@@ -1,0 +1,48 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.codec.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes messages of one line of JSON, and leaves the bytes after them in the socket. */
+final class MessageLine {
+  private static final int LONGEST = 16 << 10;
+
+  private MessageLine() {}
+
+  static void write(Socket socket, Object message) throws IOException {
+    byte[] json = Json.bytes(message);
+    ByteArrayOutputStream line = new ByteArrayOutputStream(json.length + 1);
+    line.write(json);
+    line.write('\n');
+    socket.getOutputStream().write(line.toByteArray());
+  }
+
+  /**
+   * Reads the next message.
+   *
+   * @throws IOException if the connection ends, or the line is too long or no such message
+   */
+  static <T> T read(Socket socket, Class<T> type) throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    int next = socket.getInputStream().read();
+    while (next != '\n') {
+      if (next < 0) {
+        throw new EOFException("the connection ended before a message was complete");
+      }
+      if (line.size() == LONGEST) {
+        throw new IOException("the message is too long");
+      }
+      line.write(next);
+      next = socket.getInputStream().read();
+    }
+    @Nullable T message = Json.read(line.toByteArray(), type);
+    if (message == null) {
+      throw new IOException("the message is null");
+    }
+    return message;
+  }
+}

@@ -1,0 +1,74 @@
+package io.trainyard.localcluster.sharing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies the bytes of two connections to each other, in both directions. */
+final class Relay {
+  private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+  private static final int BUFFER = 16 << 10;
+
+  private Relay() {}
+
+  /** Returns when both connections are closed. Uses one thread of the executor. */
+  static void run(Socket one, Socket other, Executor threads) {
+    CompletableFuture<Void> back =
+        CompletableFuture.runAsync(() -> copyOrClose(other, one), threads);
+    copyOrClose(one, other);
+    back.join();
+    close(one);
+    close(other);
+  }
+
+  /** After a failure, the other direction must end, too. */
+  private static void copyOrClose(Socket from, Socket to) {
+    boolean complete = false;
+    try {
+      copy(from, to);
+      complete = true;
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("a forwarded connection ended");
+    } finally {
+      if (!complete) {
+        abort(from);
+        abort(to);
+      }
+    }
+  }
+
+  private static void copy(Socket from, Socket to) throws IOException {
+    InputStream in = from.getInputStream();
+    OutputStream out = to.getOutputStream();
+    byte[] buffer = new byte[BUFFER];
+    int length = in.read(buffer);
+    while (length >= 0) {
+      out.write(buffer, 0, length);
+      length = in.read(buffer);
+    }
+    to.shutdownOutput();
+  }
+
+  /** Closes a connection at once, even while another thread waits to write to it. */
+  static void abort(Socket socket) {
+    try {
+      socket.setSoLinger(true, 0);
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("a connection is closed already");
+    }
+    close(socket);
+  }
+
+  static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("a connection could not be closed");
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.trainyard.localcluster.sharing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.localcluster.certificate.Fingerprint;
+import java.security.SecureRandom;
+import java.util.Base64;
+
+/** Creates and hashes secrets of 128 bits, as texts of 22 characters. */
+final class Secrets {
+  private static final int BYTES = 16;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private Secrets() {}
+
+  static String random() {
+    byte[] bytes = new byte[BYTES];
+    RANDOM.nextBytes(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  static String hash(String secret) {
+    return Fingerprint.of(secret.getBytes(UTF_8));
+  }
+}

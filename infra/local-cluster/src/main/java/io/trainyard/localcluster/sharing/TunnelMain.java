@@ -1,0 +1,47 @@
+package io.trainyard.localcluster.sharing;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Main class of the tunnel process: {@code TunnelMain <configuration file>}. */
+public final class TunnelMain {
+  private static final Logger LOG = LoggerFactory.getLogger(TunnelMain.class);
+  private static final int PING_SECONDS = 2;
+
+  private TunnelMain() {}
+
+  public static void main(String[] args) {
+    try {
+      start(args);
+    } catch (IOException | RuntimeException e) {
+      LOG.atError().setCause(e).log("the tunnel ends");
+      end();
+    }
+  }
+
+  /** Other threads would keep the process alive. The supervisor starts it again. */
+  private static void end() {
+    System.exit(1);
+  }
+
+  private static void start(String[] args) throws IOException {
+    TunnelConfig config = TunnelConfig.read(Path.of(args[0]));
+    Tunnel tunnel =
+        new Tunnel(
+            Path.of(config.joinedCluster()),
+            Executors.newCachedThreadPool(),
+            System::nanoTime,
+            TunnelMain::end);
+    for (Map.Entry<String, String> service : config.services().entrySet()) {
+      tunnel.offer(service.getKey(), HostPort.parse(service.getValue()));
+    }
+    ScheduledExecutorService pings = Executors.newSingleThreadScheduledExecutor();
+    var unused = pings.scheduleWithFixedDelay(tunnel::ping, 0, PING_SECONDS, TimeUnit.SECONDS);
+  }
+}

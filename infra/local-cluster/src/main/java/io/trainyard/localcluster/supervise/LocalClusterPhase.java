@@ -1,0 +1,17 @@
+package io.trainyard.localcluster.supervise;
+
+/** The state of the local cluster as a whole. */
+public enum LocalClusterPhase {
+  STARTING,
+  /** All services have been ready once. From now on the supervisor restarts each one that exits. */
+  READY,
+  /** A service could not start, so the supervisor has stopped all of them. */
+  FAILED,
+  STOPPING,
+  STOPPED;
+
+  /** Whether the cluster is ready or still starting. */
+  public boolean isAlive() {
+    return this == STARTING || this == READY;
+  }
+}

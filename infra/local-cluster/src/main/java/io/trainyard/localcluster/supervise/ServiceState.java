@@ -1,0 +1,56 @@
+package io.trainyard.localcluster.supervise;
+
+import io.trainyard.localcluster.process.ServiceProcess;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The state of one service. */
+sealed interface ServiceState {
+  /** Not started yet, because other services must be ready first. */
+  record Waiting() implements ServiceState {}
+
+  /** Its process runs but is not ready yet. */
+  record Starting(ServiceProcess child, Instant since) implements Running {}
+
+  record Up(ServiceProcess child, Instant since) implements Running {}
+
+  /** Its process runs but no longer answers readiness checks. */
+  record Silent(ServiceProcess child, Instant since) implements Running {}
+
+  /** Its process has exited, or could not start, and is restarted at the given time. */
+  record Restarting(Instant at, String why, @Nullable Integer exitCode) implements ServiceState {}
+
+  /** Asked to shut down. Killed at the given time if it still runs then. */
+  record Stopping(ServiceProcess child, Instant killAt, boolean killed) implements Running {}
+
+  /** Stopped. Does not start again by itself. */
+  record Down() implements ServiceState {}
+
+  /** The states that have a process. */
+  sealed interface Running extends ServiceState {
+    ServiceProcess child();
+  }
+
+  default Optional<ServiceProcess> process() {
+    return this instanceof Running running ? Optional.of(running.child()) : Optional.empty();
+  }
+
+  /** The name that users and JSON see. */
+  default String label() {
+    if (this instanceof Waiting) {
+      return "WAITING";
+    } else if (this instanceof Starting) {
+      return "STARTING";
+    } else if (this instanceof Up) {
+      return "UP";
+    } else if (this instanceof Silent) {
+      return "SILENT";
+    } else if (this instanceof Restarting) {
+      return "RESTARTING";
+    } else if (this instanceof Stopping) {
+      return "STOPPING";
+    }
+    return "DOWN";
+  }
+}

@@ -1,0 +1,224 @@
+package io.trainyard.localcluster.supervise;
+
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.ServiceEndpoints;
+import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.process.ServiceLogFile;
+import io.trainyard.localcluster.process.ServiceProcess;
+import io.trainyard.localcluster.supervise.ServiceState.Down;
+import io.trainyard.localcluster.supervise.ServiceState.Restarting;
+import io.trainyard.localcluster.supervise.ServiceState.Starting;
+import io.trainyard.localcluster.supervise.ServiceState.Up;
+import io.trainyard.localcluster.supervise.ServiceState.Waiting;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps the services of the local cluster running. Starts the data services first and the nodes
+ * once those are ready, restarts services with growing delays, and stops the nodes before the data
+ * services. Changes only when {@link #tick} is called. For one thread.
+ */
+final class Supervisor {
+  private static final int EXITS_UNTIL_FAILED = 2;
+
+  private final List<SupervisedService> services;
+  private final Map<String, String> addresses = new HashMap<>();
+  private final Clock clock;
+  private final StartTimeout startTimeout;
+  private LocalClusterPhase phase = LocalClusterPhase.STARTING;
+  private Optional<StartFailure> failure = Optional.empty();
+
+  Supervisor(
+      List<SupervisedService> services,
+      ServiceEndpoints endpoints,
+      Clock clock,
+      StartTimeout startTimeout) {
+    this.services = new ArrayList<>(services);
+    this.clock = clock;
+    this.startTimeout = startTimeout;
+    services.forEach(service -> rememberAddress(service, endpoints));
+  }
+
+  LocalClusterPhase phase() {
+    return phase;
+  }
+
+  Optional<StartFailure> failure() {
+    return failure;
+  }
+
+  boolean allEnded() {
+    return services.stream().allMatch(service -> service.state() instanceof Down);
+  }
+
+  void start() {
+    services.stream().filter(s -> !isNode(s)).forEach(SupervisedService::start);
+  }
+
+  /** Requests the shutdown of all services, which takes until {@link #allEnded}. */
+  void stop() {
+    if (phase == LocalClusterPhase.STARTING || phase == LocalClusterPhase.READY) {
+      phase = LocalClusterPhase.STOPPING;
+    }
+    stopNextGroup();
+  }
+
+  /** Stops one service until {@link #startService} starts it again. */
+  void stopService(String name) {
+    find(name).stop();
+  }
+
+  /** Starts a service that {@link #stopService} stopped. */
+  void startService(String name) {
+    find(name).start();
+  }
+
+  /** Adds a service to the cluster. */
+  void add(SupervisedService service, ServiceEndpoints endpoints) {
+    if (phase != LocalClusterPhase.STARTING && phase != LocalClusterPhase.READY) {
+      throw new LocalClusterException(
+          "The local cluster is shutting down and starts no more services.");
+    }
+    rememberAddress(service, endpoints);
+    services.add(lastOfItsKind(service) + 1, service);
+    // Nodes wait until the data services are ready.
+    if (phase == LocalClusterPhase.READY || !isNode(service)) {
+      service.start();
+    }
+  }
+
+  /** Stops one service and then removes it from the cluster. */
+  void retire(String name) {
+    find(name).retire();
+  }
+
+  List<Path> logs() {
+    return services.stream().map(service -> service.launchSpec().log()).toList();
+  }
+
+  private void rememberAddress(SupervisedService service, ServiceEndpoints endpoints) {
+    addresses.put(service.service().name(), endpoints.address(service.service()));
+  }
+
+  /** Status output lists the services of a kind together. */
+  private int lastOfItsKind(SupervisedService added) {
+    int last = services.size() - 1;
+    while (last > 0 && services.get(last).service().kind() != added.service().kind()) {
+      last--;
+    }
+    return last;
+  }
+
+  void tick() {
+    services.forEach(SupervisedService::tick);
+    services.removeIf(SupervisedService::reportIfRetired);
+    switch (phase) {
+      case STARTING -> checkStart();
+      case READY -> {}
+      case STOPPING, FAILED -> {
+        stopNextGroup();
+        if (allEnded() && phase == LocalClusterPhase.STOPPING) {
+          phase = LocalClusterPhase.STOPPED;
+        }
+      }
+      case STOPPED -> {}
+    }
+  }
+
+  List<ServiceStatus> status() {
+    return services.stream().map(this::statusOf).toList();
+  }
+
+  private void checkStart() {
+    Optional<StartFailure> found =
+        services.stream()
+            .filter(Supervisor::isNeeded)
+            .flatMap(service -> failureOf(service).stream())
+            .findFirst();
+    if (found.isPresent()) {
+      failure = found;
+      phase = LocalClusterPhase.FAILED;
+      stopNextGroup();
+      return;
+    }
+    boolean dataServes =
+        services.stream()
+            .filter(s -> !isNode(s))
+            .filter(Supervisor::isNeeded)
+            .allMatch(Supervisor::isUp);
+    if (dataServes) {
+      services.stream().filter(s -> s.state() instanceof Waiting).forEach(SupervisedService::start);
+    }
+    if (services.stream().filter(Supervisor::isNeeded).allMatch(Supervisor::isUp)) {
+      phase = LocalClusterPhase.READY;
+    }
+  }
+
+  private Optional<StartFailure> failureOf(SupervisedService service) {
+    ServiceLogFile log = new ServiceLogFile(service.launchSpec().log());
+    String name = service.service().name();
+    if (!service.wasEverUp()
+        && service.consecutiveExits() >= EXITS_UNTIL_FAILED
+        && service.state() instanceof Restarting restarting) {
+      return Optional.of(new StartFailure(name, restarting.why(), log.path()));
+    }
+    Duration limit = startTimeout.now();
+    if (!service.wasEverUp()
+        && service.state() instanceof Starting starting
+        && !clock.instant().isBefore(starting.since().plus(limit))) {
+      String why = "did not answer within " + limit.toSeconds() + " seconds";
+      return Optional.of(new StartFailure(name, why, log.path()));
+    }
+    return Optional.empty();
+  }
+
+  /** Stops the nodes first, because they hand over their runs through Kafka. */
+  private void stopNextGroup() {
+    List<SupervisedService> nodes = services.stream().filter(Supervisor::isNode).toList();
+    nodes.forEach(SupervisedService::stop);
+    if (nodes.stream().allMatch(s -> s.state() instanceof Down)) {
+      services.forEach(SupervisedService::stop);
+    }
+  }
+
+  private SupervisedService find(String name) {
+    return services.stream()
+        .filter(service -> service.service().name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException("no service " + name + " in this local cluster"));
+  }
+
+  private ServiceStatus statusOf(SupervisedService supervised) {
+    ServiceState state = supervised.state();
+    Long pid = state.process().map(ServiceProcess::pid).orElse(null);
+    return new ServiceStatus(
+        supervised.service().name(),
+        supervised.service().kind().label(),
+        pid,
+        String.valueOf(addresses.get(supervised.service().name())),
+        state.label(),
+        state instanceof Restarting restarting ? restarting.why() : null,
+        supervised.restarts(),
+        state instanceof Restarting restarting ? restarting.exitCode() : null);
+  }
+
+  /** A cluster also works without other computers. */
+  private static boolean isNeeded(SupervisedService service) {
+    return service.service().kind() != ServiceKind.GATEWAY;
+  }
+
+  private static boolean isNode(SupervisedService service) {
+    return service.service().kind().isNode();
+  }
+
+  private static boolean isUp(SupervisedService service) {
+    return service.state() instanceof Up;
+  }
+}

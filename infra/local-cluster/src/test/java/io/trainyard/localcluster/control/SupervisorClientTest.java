@@ -1,0 +1,111 @@
+package io.trainyard.localcluster.control;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.cli.CommandTestCluster;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.process.ProcessIdentity;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(30)
+class SupervisorClientTest {
+  private static final LocalClusterStatus STATUS =
+      new LocalClusterStatus(
+          LocalClusterPhase.READY, "default", 2, 1, 1, List.of(), Map.of(), null, null, List.of());
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "HTTP/1.1 202 Accepted\r\nContent-Length: 100\r\n\r\n",
+        "HTTP/1.1 202 Accepted\r\nContent-Length: 100\r\n\r\n{\"phase\":"
+      })
+  void treatsASupervisorThatExitsWhileAnsweringAsStopped(String said) throws Exception {
+    try (ServerSocket supervisor = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      TrainyardHome home = homeWithSupervisorAt(supervisor.getLocalPort());
+      var answering = CompletableFuture.runAsync(() -> answer(supervisor, said));
+
+      assertThat(new SupervisorClient(home).down()).isEmpty();
+
+      supervisor.close();
+      answering.join();
+    }
+  }
+
+  @Test
+  void repeatsARequestWithoutAnAnswer() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    try (CommandTestCluster supervisor = new CommandTestCluster()) {
+      supervisor.on(
+          "/status",
+          exchange -> {
+            if (calls.incrementAndGet() > 1) {
+              CommandTestCluster.json(exchange, 200, STATUS);
+            }
+          });
+      TrainyardHome home = homeWithSupervisorAt(supervisor.address().getPort());
+
+      assertThat(new SupervisorClient(home).status()).contains(STATUS);
+    }
+  }
+
+  @Test
+  void explainsWhatToDoIfTheSupervisorNeverAnswers() throws Exception {
+    try (ServerSocket supervisor = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      TrainyardHome home = homeWithSupervisorAt(supervisor.getLocalPort());
+      SupervisorClient client = new SupervisorClient(home, Duration.ofMillis(50));
+
+      assertThatThrownBy(client::status)
+          .isInstanceOf(LocalClusterException.class)
+          .hasMessageContaining("trainyard down");
+    }
+  }
+
+  @Test
+  void findsNoSupervisorInAnEmptyHome() throws Exception {
+    assertThat(new SupervisorClient(TrainyardHome.open(folder)).status()).isEmpty();
+  }
+
+  private TrainyardHome homeWithSupervisorAt(int port) throws IOException {
+    TrainyardHome home = TrainyardHome.open(folder);
+    ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
+    new SupervisorFile(self, port).write(home.supervisorFile());
+    return home;
+  }
+
+  /**
+   * Answers every connection until the socket is closed, because Java repeats a request that got no
+   * byte of an answer.
+   */
+  private static void answer(ServerSocket supervisor, String said) {
+    while (!supervisor.isClosed()) {
+      try (Socket caller = supervisor.accept()) {
+        byte[] request = new byte[4096];
+        assertThat(caller.getInputStream().read(request)).isPositive();
+        caller.getOutputStream().write(said.getBytes(US_ASCII));
+      } catch (IOException e) {
+        assertThat(supervisor.isClosed()).as("%s", e).isTrue();
+      }
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.trainyard.localcluster.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
+import io.trainyard.localcluster.install.JavaInstallation;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verdicts of the checks at their limits. */
+class CheckVerdictsTest {
+  private static final long GB = 1_000_000_000L;
+  private static final Path SOMEWHERE = Path.of("/home/ada/my folder");
+
+  @TempDir Path folder;
+
+  @Test
+  void failsForAnUnsupportedJavaAndForAMissingJavaExecutable() {
+    Path program = Path.of(System.getProperty("java.home"), "bin", "java");
+
+    assertThat(java("17.0.2+8", program, program))
+        .isEqualTo(DoctorFinding.ok("Java", "Java 17.0.2 from Someone, " + program));
+    assertThat(java("25", program, Path.of("/jdk-17/bin/java")).found())
+        .isEqualTo("Java 25 from Someone, " + program + "; the services use /jdk-17/bin/java");
+    assertThat(java("25", program, null))
+        .isEqualTo(
+            DoctorFinding.fails(
+                "Java", "Java 25 from Someone. advice", "export JAVA_HOME=/path/to/jdk-17"));
+    assertThat(java("17", folder.resolve("java"), program).verdict()).isEqualTo(Verdict.FAILS);
+  }
+
+  private static DoctorFinding java(String version, Path program, @Nullable Path services) {
+    return JavaVersionCheck.judge(
+        Runtime.Version.parse(version),
+        "Someone",
+        program,
+        Optional.ofNullable(services).map(java -> new JavaInstallation(java, "17")),
+        "advice");
+  }
+
+  @Test
+  void failsIfTheDiskIsTooFullForNewData() {
+    assertThat(DiskSpaceCheck.judge(2 * GB - 1, SOMEWHERE))
+        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
+        .containsExactly(Verdict.FAILS, "du -sh '/home/ada/my folder'/*");
+    assertThat(DiskSpaceCheck.judge(2 * GB, SOMEWHERE).verdict()).isEqualTo(Verdict.WARNING);
+    assertThat(DiskSpaceCheck.judge(4 * GB, SOMEWHERE).verdict()).isEqualTo(Verdict.OK);
+  }
+
+  @Test
+  void suggestsAClusterThatFitsIntoTheMemory() {
+    assertThat(memory(1 * GB, 1 * GB).verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(memory(8 * GB, 2 * GB))
+        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
+        .containsExactly(Verdict.WARNING, "trainyard up --workers 1");
+    assertThat(memory(8 * GB, GB / 3).found())
+        .endsWith("a cluster with one worker needs 1.9 GB; close other programs");
+    assertThat(memory(8 * GB, 3 * GB).found())
+        .endsWith("which is too little for the full local cluster");
+    assertThat(memory(8 * GB, 7 * GB))
+        .isEqualTo(DoctorFinding.ok("Memory", "7.0 GB of 8.0 GB available"));
+  }
+
+  @Test
+  void warnsIfAProcessCanOpenOnlyFewFiles() {
+    assertThat(OpenFilesCheck.judge(1024).remedy()).isEqualTo("ulimit -n 65536");
+    assertThat(OpenFilesCheck.judge(4096).verdict()).isEqualTo(Verdict.OK);
+  }
+
+  @Test
+  void suggestsHowToInstallRedis() {
+    DoctorFinding missing = RedisCheck.missing("No Redis was found for x; install it.", "Linux");
+
+    assertThat(missing)
+        .isEqualTo(
+            DoctorFinding.fails(
+                "Redis", "No Redis was found for x", "sudo apt-get install redis-server"));
+    assertThat(RedisCheck.missing("", "Mac OS X").remedy()).isEqualTo("brew install redis");
+  }
+
+  @Test
+  void distinguishesAnUnsupportedProcessorFromAMissingLibrary() throws Exception {
+    String report = "INFO loading\n{\"blasCore\":\"SkylakeX\",\"oneDnn\":true}\n";
+    String crash = "# A fatal error\n#  SIGILL (0x4) at pc=0x00007f\n";
+
+    assertThat(MathsLibraryCheck.judge(new Outcome(0, report), SOMEWHERE))
+        .isEqualTo(
+            DoctorFinding.ok(
+                "Maths", "The maths library loads with OpenBLAS for SkylakeX and oneDNN"));
+    assertThat(MathsLibraryCheck.judge(new Outcome(134, crash), SOMEWHERE).found())
+        .startsWith("This processor lacks instructions");
+    assertThat(MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE))
+        .isEqualTo(
+            DoctorFinding.fails("Maths", "libfoo.so is missing", "rm -r '/home/ada/my folder'"));
+    assertThat(MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).verdict())
+        .isEqualTo(Verdict.WARNING);
+  }
+
+  @Test
+  void onlyWarnsIfTheControlCenterCannotOpen() {
+    String library = "java.lang.UnsatisfiedLinkError: libgtk-3.so.0: cannot open shared object\n";
+
+    assertThat(DisplayCheck.none().verdict()).isEqualTo(Verdict.WARNING);
+    assertThat(DisplayCheck.judge(new Outcome(0, "")).verdict()).isEqualTo(Verdict.OK);
+    assertThat(DisplayCheck.judge(new Outcome(1, library)))
+        .extracting(DoctorFinding::verdict, DoctorFinding::found)
+        .containsExactly(
+            Verdict.WARNING, "The control center needs libgtk-3.so.0, which is missing");
+    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to load glass GTK library.\n")))
+        .extracting(DoctorFinding::found, DoctorFinding::remedy)
+        .containsExactly(
+            "The control center needs GTK 3, which is missing", WindowLibraries.INSTALL);
+    assertThat(DisplayCheck.judge(new Outcome(1, "Unable to open DISPLAY\n")).found())
+        .isEqualTo("The control center cannot open: Unable to open DISPLAY");
+  }
+
+  @Test
+  void reportsWhichClustersCanRun() {
+    Optional<String> missing = Optional.of("127.0.0.2");
+
+    assertThat(
+            new SupportedClustersCheck("Linux", DockerStatus.MISSING)
+                .judge(Optional.empty(), false, Optional.empty()))
+        .extracting(DoctorFinding::verdict)
+        .isEqualTo(Verdict.OK);
+    assertThat(
+            new SupportedClustersCheck("Mac OS X", DockerStatus.READY)
+                .judge(Optional.empty(), false, missing)
+                .remedy())
+        .isEqualTo("sudo ifconfig lo0 alias 127.0.0.2 up");
+    assertThat(
+            new SupportedClustersCheck("Windows 11", DockerStatus.READY)
+                .judge(Optional.empty(), false, missing))
+        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
+        .containsExactly(Verdict.WARNING, "trainyard up --compose");
+    assertThat(
+            new SupportedClustersCheck("Linux", DockerStatus.MISSING)
+                .judge(Optional.empty(), true, Optional.empty())
+                .verdict())
+        .isEqualTo(Verdict.FAILS);
+  }
+
+  @Test
+  void suggestsHowToMakeTheDockerEngineUsable() {
+    Outcome stopped = new Outcome(1, "Cannot connect to the Docker daemon at unix:///x.sock.\n");
+    Outcome forbidden = new Outcome(1, "permission denied while trying to connect to x.sock\n");
+
+    assertThat(DockerStatus.judge(new Outcome(0, "Server:\n"))).isEqualTo(DockerStatus.READY);
+    assertThat(DockerStatus.judge(new Outcome(Outcome.NOT_STARTED, "")))
+        .isEqualTo(DockerStatus.MISSING);
+    assertThat(clusters(stopped, false))
+        .isEqualTo(
+            DoctorFinding.warning(
+                "Clusters",
+                "The local cluster can run here, but not the cluster in containers: the Docker"
+                    + " engine does not answer",
+                "sudo systemctl start docker"));
+    assertThat(clusters(new Outcome(Outcome.TIMED_OUT, ""), false))
+        .isEqualTo(clusters(stopped, false));
+    assertThat(clusters(forbidden, false).remedy()).startsWith("sudo usermod -aG docker");
+    assertThat(clusters(stopped, true).verdict()).isEqualTo(Verdict.FAILS);
+  }
+
+  private static DoctorFinding clusters(Outcome info, boolean wantsCompose) {
+    return new SupportedClustersCheck("Linux", DockerStatus.judge(info))
+        .judge(Optional.empty(), wantsCompose, Optional.empty());
+  }
+
+  private static DoctorFinding memory(long total, long available) {
+    return new MemoryCheck(total, available).examine(Optional.empty());
+  }
+}

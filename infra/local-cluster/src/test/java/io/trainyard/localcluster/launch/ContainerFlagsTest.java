@@ -1,0 +1,48 @@
+package io.trainyard.localcluster.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.localcluster.compose.ComposeFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Nodes in containers are started by a script, which must have the same flags as the nodes of a
+ * local cluster.
+ */
+class ContainerFlagsTest {
+  private final NodeJvmTuning tuning = new NodeJvmTuning(Set.of());
+  private final String script = script();
+
+  @Test
+  void theScriptHasEveryFlagOfMasterAndWorker() {
+    Path natives = Path.of("$natives");
+
+    assertThat(tuning.workerFlags(natives)).allMatch(this::isInScript);
+    assertThat(tuning.masterFlags(natives)).allMatch(this::isInScript);
+  }
+
+  @Test
+  void theScriptSetsTheVariablesOfNativeLibraries() {
+    tuning.environment().forEach((name, value) -> assertThat(script).contains(name + "=" + value));
+    assertThat(script)
+        .contains("OPENBLAS_CORETYPE=SkylakeX", "avx512bw avx512dq avx512cd avx512vl");
+  }
+
+  private boolean isInScript(String flag) {
+    return script.contains(" " + flag) || script.contains("(" + flag);
+  }
+
+  private static String script() {
+    Path file = ComposeFolder.find(Map.of(), Path.of("own")).folder().resolve("node/node.sh");
+    try {
+      return Files.readString(file).replace("\"$natives\"", "$natives");
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+}

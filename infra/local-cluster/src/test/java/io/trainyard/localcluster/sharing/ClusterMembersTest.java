@@ -1,0 +1,113 @@
+package io.trainyard.localcluster.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterMembersTest {
+  @TempDir Path folder;
+
+  private final SettableClock clock = new SettableClock();
+
+  @SuppressWarnings("NullAway.Init")
+  private ClusterMembers cluster;
+
+  @BeforeEach
+  void open() throws IOException {
+    cluster = new ClusterMembers(Files.createFile(folder.resolve("shared.json")), clock);
+  }
+
+  @Test
+  void admitsNobodyWhenTheClusterIsNoLongerShared() throws IOException {
+    String invitation = cluster.invite();
+    Files.delete(folder.resolve("shared.json"));
+
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
+        .isInstanceOf(GatewayRefusal.class)
+        .hasMessageContaining("no longer shared");
+    assertThat(folder.resolve("shared.json")).doesNotExist();
+  }
+
+  @Test
+  void anInvitationAdmitsOneComputer() throws IOException {
+    String invitation = cluster.invite();
+
+    String secret = cluster.join(invitation, "laptop");
+
+    assertThat(cluster.computer(secret)).contains("laptop");
+    assertThatThrownBy(() -> cluster.join(invitation, "other")).isInstanceOf(GatewayRefusal.class);
+  }
+
+  @Test
+  void anInvitationExpires() throws IOException {
+    String invitation = cluster.invite();
+    clock.now = clock.now.plus(ClusterMembers.INVITATION_VALID);
+
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
+        .isInstanceOf(GatewayRefusal.class)
+        .hasMessageContaining("24 hours");
+  }
+
+  @Test
+  void aTakenNameDoesNotUseUpTheInvitation() throws IOException {
+    var unused = cluster.join(cluster.invite(), "laptop");
+    String invitation = cluster.invite();
+
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop"))
+        .isInstanceOf(GatewayRefusal.class)
+        .hasMessageContaining("--name");
+    assertThat(cluster.computer(cluster.join(invitation, "laptop-2"))).contains("laptop-2");
+  }
+
+  @Test
+  void remembersComputersAndInvitationsButNoSecrets() throws IOException {
+    String secret = cluster.join(cluster.invite(), "laptop");
+    String invitation = cluster.invite();
+
+    ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
+
+    assertThat(again.computer(secret)).contains("laptop");
+    assertThat(again.computer(again.join(invitation, "second"))).contains("second");
+    assertThat(Files.readString(folder.resolve("shared.json"))).doesNotContain(secret, invitation);
+  }
+
+  @Test
+  void forgetsAComputerThatLeaves() throws IOException {
+    String secret = cluster.join(cluster.invite(), "laptop");
+
+    cluster.remove("laptop");
+
+    assertThat(cluster.computer(secret)).isEmpty();
+    assertThat(cluster.computer(cluster.join(cluster.invite(), "laptop"))).contains("laptop");
+  }
+
+  private static final class SettableClock extends Clock {
+    private Instant now = Instant.EPOCH.plus(Duration.ofDays(20_000));
+
+    @Override
+    public Instant instant() {
+      return now;
+    }
+
+    @Override
+    public ZoneId getZone() {
+      return ZoneOffset.UTC;
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}

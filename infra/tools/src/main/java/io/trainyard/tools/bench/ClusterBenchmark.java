@@ -1,0 +1,202 @@
+package io.trainyard.tools.bench;
+
+import io.trainyard.client.DatasetsClient;
+import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the measurements one after the other and prints its progress. For one thread. */
+final class ClusterBenchmark {
+  private static final int STARTS = 5;
+
+  private final BenchSession session;
+  private final BenchClusterReader benchClusterReader;
+  private final LongSupplier nanos;
+  private final Plan plan;
+  private final List<Double> delays = new ArrayList<>();
+
+  /**
+   * What to measure.
+   *
+   * @param dataset to train on; MNIST is stored first if necessary
+   * @param quick whether each run trains for one epoch only
+   */
+  record Plan(List<ModelType> models, String dataset, boolean quick) {
+    Plan {
+      models = List.copyOf(models);
+    }
+
+    boolean mnist() {
+      return dataset.equals(TaskRequest.DEFAULT_DATASET);
+    }
+  }
+
+  private record Stored(String dataset, BenchReport.@Nullable Store store) {}
+
+  ClusterBenchmark(BenchSession session, Plan plan) {
+    this.session = session;
+    this.benchClusterReader = session.reader();
+    this.nanos = session.nanos();
+    this.plan = plan;
+  }
+
+  BenchReport run() throws InterruptedException {
+    BenchReport.Cluster cluster = session.describeCluster();
+    Stored stored = storeDataset();
+    SampleStatistics starts = measureStarts(stored.dataset());
+    List<BenchReport.Training> trainings = new ArrayList<>();
+    for (ModelType model : plan.models()) {
+      trainings.add(measureTraining(model, stored.dataset()));
+    }
+    String obstacle = parallelObstacle();
+    BenchReport.Parallel parallel =
+        obstacle == null ? measureParallel(trainings, stored.dataset()) : null;
+    return new BenchReport(
+        Machine.here(),
+        cluster,
+        stored.dataset(),
+        plan.quick(),
+        stored.store(),
+        ChunkReadTimes.of(benchClusterReader.metrics()),
+        BenchReport.Start.of(starts),
+        delays.isEmpty() ? null : BenchReport.Delivery.of(new SampleStatistics(delays)),
+        trainings,
+        parallel,
+        parallel != null || obstacle != null ? obstacle : "both runs ran on the same worker");
+  }
+
+  private Stored storeDataset() {
+    DatasetsClient datasets = session.client().datasets();
+    if (!plan.mnist()) {
+      return new Stored(datasets.find(plan.dataset()).id(), null);
+    }
+    session.notice("Storing MNIST twice ...");
+    try {
+      return storeDataset(datasets::storeMnist);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.MNIST_UNAVAILABLE) {
+        throw e;
+      }
+      session.notice("MNIST is not available; the bench uses SYNTHETIC digits instead.");
+      return storeDataset(datasets::storeSyntheticDigits);
+    }
+  }
+
+  private Stored storeDataset(Supplier<StoreAnswer> call) {
+    long from = nanos.getAsLong();
+    StoreAnswer first = call.get();
+    long between = nanos.getAsLong();
+    StoreAnswer second = call.get();
+    long to = nanos.getAsLong();
+    return new Stored(
+        second.name(),
+        new BenchReport.Store(
+            first.status(), first.synthetic(), (between - from) / 1e9, (to - between) / 1e9));
+  }
+
+  private SampleStatistics measureStarts(String dataset) throws InterruptedException {
+    List<Double> millis = new ArrayList<>();
+    for (int start = 1; start <= STARTS; start++) {
+      session.notice("Starting short run " + start + " of " + STARTS + " ...");
+      benchClusterReader.awaitFreeWorkers(1);
+      long from = nanos.getAsLong();
+      try (BenchRun benchRun = submit(ModelType.MLP, dataset, "start " + start, false)) {
+        millis.add((benchRun.awaitRunning() - from) / 1e6);
+        benchRun.cancel();
+      }
+    }
+    return new SampleStatistics(millis);
+  }
+
+  private BenchReport.Training measureTraining(ModelType model, String dataset)
+      throws InterruptedException {
+    String name = modelName(model);
+    session.notice("Training " + name + " ...");
+    benchClusterReader.awaitFreeWorkers(1);
+    CheckpointCost before = CheckpointCost.of(benchClusterReader.metrics());
+    try (BenchRun benchRun = submit(model, dataset, name, plan.quick())) {
+      RunView run = benchRun.awaitEnd();
+      RunResult result = result(run);
+      delays.addAll(benchRun.timings().delays());
+      return new BenchReport.Training(
+          model,
+          run.runId(),
+          run.worker(),
+          result.epochs(),
+          result.imagesPerSecond(),
+          benchRun.timings().accuracies(),
+          result.testAccuracy(),
+          result.seconds(),
+          CheckpointCost.of(benchClusterReader.metrics()).since(before, result.seconds().train()));
+    }
+  }
+
+  private @Nullable String parallelObstacle() {
+    if (!plan.models().contains(ModelType.MLP)) {
+      return "mlp is not one of the models";
+    }
+    return benchClusterReader.workerCount() < 2 ? "the cluster has only one worker" : null;
+  }
+
+  /** Null if both runs ran on the same worker, one after the other. */
+  private BenchReport.@Nullable Parallel measureParallel(
+      List<BenchReport.Training> trainings, String dataset) throws InterruptedException {
+    session.notice("Training mlp on two workers at the same time ...");
+    benchClusterReader.awaitFreeWorkers(2);
+    try (BenchRun left = submit(ModelType.MLP, dataset, "mlp left", plan.quick());
+        BenchRun right = submit(ModelType.MLP, dataset, "mlp right", plan.quick())) {
+      RunView one = left.awaitEnd();
+      RunView other = right.awaitEnd();
+      double both = result(one).imagesPerSecond() + result(other).imagesPerSecond();
+      if (one.worker() != null && one.worker().equals(other.worker())) {
+        return null;
+      }
+      double alone =
+          trainings.stream()
+              .filter(training -> training.model() == ModelType.MLP)
+              .mapToDouble(BenchReport.Training::imagesPerSecond)
+              .findFirst()
+              .orElseThrow();
+      return BenchReport.Parallel.of(ModelType.MLP, alone, both);
+    }
+  }
+
+  private BenchRun submit(ModelType model, String dataset, String name, boolean oneEpoch) {
+    TaskRequest request =
+        new TaskRequest(
+            dataset,
+            oneEpoch ? 1 : null,
+            null,
+            null,
+            null,
+            null,
+            "bench " + name,
+            List.of("bench"),
+            null);
+    return session.submit(model, request);
+  }
+
+  static RunResult result(RunView run) {
+    RunResult result = run.result();
+    if (result == null) {
+      throw new TrainyardException(
+          ErrorCode.INTERNAL,
+          "The bench run " + run.runId() + " is " + run.state() + ": " + run.reason());
+    }
+    return result;
+  }
+
+  private static String modelName(ModelType model) {
+    return model.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,85 @@
+package io.trainyard.tools.bench;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * The unfinished runs that the bench has submitted. They are cancelled when the bench ends, also
+ * after a failure or Ctrl+C. Thread-safe.
+ */
+final class OpenBenchRuns implements AutoCloseable {
+  private final TrainyardClient client;
+  private final TerminalOutput commandOutput;
+  private final Set<String> open = new LinkedHashSet<>();
+  private final Thread hook = new Thread(this::cancelAll, "bench-interruption");
+  private boolean stopped;
+
+  private OpenBenchRuns(TrainyardClient client, TerminalOutput commandOutput) {
+    this.client = client;
+    this.commandOutput = commandOutput;
+  }
+
+  static OpenBenchRuns withShutdownHook(TrainyardClient client, TerminalOutput commandOutput) {
+    OpenBenchRuns runs = new OpenBenchRuns(client, commandOutput);
+    Runtime.getRuntime().addShutdownHook(runs.hook);
+    return runs;
+  }
+
+  /** Holds the lock during the request, so that the cancellation at the end misses no run. */
+  synchronized String submit(ModelType model, TaskRequest request) {
+    if (stopped) {
+      throw new TrainyardException(ErrorCode.NOT_READY, "The bench is stopping.");
+    }
+    String id = client.runs().submit(model, request).runId();
+    open.add(id);
+    return id;
+  }
+
+  synchronized void ended(String id) {
+    open.remove(id);
+  }
+
+  /** Cancels a run unless it has ended. */
+  void cancel(String id) {
+    try {
+      client.runs().cancel(id);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.ILLEGAL_TRANSITION) {
+        throw e;
+      }
+    }
+  }
+
+  private synchronized void cancelAll() {
+    stopped = true;
+    for (String id : open) {
+      try {
+        cancel(id);
+        commandOutput.notice("Cancelled run " + id + ".");
+      } catch (TrainyardException e) {
+        commandOutput.notice(
+            "Run %s could not be cancelled: %s Cancel it with `trainyard cancel %s`."
+                .formatted(id, e.problem().detail(), id));
+      }
+    }
+    open.clear();
+  }
+
+  @Override
+  public void close() {
+    try {
+      boolean removed = Runtime.getRuntime().removeShutdownHook(hook);
+      assert removed;
+    } catch (IllegalStateException stopping) {
+      // The JVM is shutting down, and the hook cancels the runs.
+      return;
+    }
+    cancelAll();
+  }
+}

@@ -1,0 +1,230 @@
+package io.trainyard.tools.soak;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.await.FutureWait;
+import io.trainyard.cli.await.Poller;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.stream.EventStream;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/** Runs load and faults on a cluster for a time and then checks the invariants. For one thread. */
+final class SoakExecution implements AutoCloseable {
+  private static final int THREADS = 5;
+  private static final Duration SUBMIT_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(7);
+  private static final Duration FIRST_FAULT_DELAY = Duration.ofSeconds(30);
+  private static final Duration VISIT_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration REMOVAL_INTERVAL = Duration.ofSeconds(15);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration WORK_END_TIMEOUT = Duration.ofSeconds(90);
+
+  private final Plan plan;
+  private final SoakCluster cluster;
+  private final ProcessSignals signals;
+  private final TerminalOutput commandOutput;
+  private final LongSupplier nanos;
+  private final ScheduledExecutorService schedule;
+  private final Poller poller;
+  private final TrainyardClient client;
+  private final TrainyardClient master;
+  private final SoakRequestLog requestLog = new SoakRequestLog();
+  private final ClusterStreamListener streamListener;
+  private final ResourceHistory resourceHistory;
+
+  /**
+   * The parameters of a soak.
+   *
+   * @param minutes duration of load and faults
+   * @param faultInterval time between two faults
+   * @param ending time limit for the last runs afterwards
+   */
+  record Plan(int minutes, long seed, Duration faultInterval, Duration ending) {
+    /** How long an ended run stays at least: 5 minutes, and less in a short soak. */
+    Duration minRunAge() {
+      return Duration.ofSeconds(Math.min(300, 15L * minutes));
+    }
+  }
+
+  SoakExecution(
+      Plan plan,
+      SoakCluster cluster,
+      ProcessSignals signals,
+      TerminalOutput commandOutput,
+      LongSupplier nanos,
+      Clock clock) {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.signals = signals;
+    this.commandOutput = commandOutput;
+    this.nanos = nanos;
+    this.streamListener = new ClusterStreamListener(clock);
+    AtomicInteger number = new AtomicInteger();
+    this.schedule =
+        Executors.newScheduledThreadPool(
+            THREADS,
+            task -> {
+              Thread thread = new Thread(task, "soak-" + number.incrementAndGet());
+              thread.setDaemon(true);
+              return thread;
+            });
+    this.poller = new Poller(schedule);
+    this.client = cluster.client();
+    this.master = cluster.master();
+    this.resourceHistory = new ResourceHistory(cluster, requestLog, nanos);
+  }
+
+  SoakReport run() throws InterruptedException {
+    String dataset = dataset();
+    RecoveryTimer recoveryTimer = new RecoveryTimer(cluster, master, poller, nanos);
+    FaultInjector faults =
+        new FaultInjector(
+            new FaultPlan(plan.seed(), SoakCluster.TOPOLOGY),
+            cluster,
+            master,
+            signals,
+            recoveryTimer,
+            schedule,
+            commandOutput,
+            nanos);
+    RandomRunRequests runRequests =
+        new RandomRunRequests(client.runs(), requestLog, plan.seed() + 2);
+    OldRunRemover remover =
+        new OldRunRemover(
+            new MasterRequests(master, recoveryTimer), requestLog, plan.minRunAge(), nanos);
+    EventStream stream = client.stream(null, streamListener);
+    try {
+      if (!FutureWait.completesWithin(streamListener.connected(), CONNECT_TIMEOUT)) {
+        throw new TrainyardException(ErrorCode.NOT_READY, "The live stream cannot be opened.");
+      }
+      runLoadAndFaults(
+          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1),
+          runRequests,
+          faults,
+          remover);
+      SoakFinalChecks checks =
+          new SoakFinalChecks(
+              master,
+              recoveryTimer,
+              poller,
+              requestLog,
+              runRequests,
+              streamListener,
+              commandOutput);
+      checks.run(plan.ending(), remover.stop());
+      return report(dataset, faults, checks);
+    } finally {
+      stream.close();
+    }
+  }
+
+  private String dataset() {
+    commandOutput.notice("Storing MNIST ...");
+    try {
+      return client.datasets().storeMnist().name();
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.MNIST_UNAVAILABLE) {
+        throw e;
+      }
+      commandOutput.notice("MNIST is not available; the soak uses SYNTHETIC digits instead.");
+      return client.datasets().storeSyntheticDigits().name();
+    }
+  }
+
+  /** Runs load, requests and faults for the planned time, and then thaws all processes. */
+  private void runLoadAndFaults(
+      LoadGenerator loadGenerator,
+      RandomRunRequests runRequests,
+      FaultInjector faults,
+      OldRunRemover remover)
+      throws InterruptedException {
+    ShortVisits visits = new ShortVisits(client, requestLog, schedule, plan.seed() + 3);
+    List<ScheduledFuture<?>> work =
+        List.of(
+            repeat(Duration.ZERO, SUBMIT_INTERVAL, loadGenerator::submitIfRoom),
+            repeat(REQUEST_INTERVAL, REQUEST_INTERVAL, runRequests::sendOne),
+            repeat(VISIT_INTERVAL, VISIT_INTERVAL, visits::visit),
+            repeat(SAMPLE_INTERVAL, SAMPLE_INTERVAL, resourceHistory::record),
+            repeat(REMOVAL_INTERVAL, REMOVAL_INTERVAL, remover::removeDue),
+            repeat(FIRST_FAULT_DELAY, plan.faultInterval(), faults::injectNext));
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    var unused = schedule.schedule(() -> over.complete(null), plan.minutes(), TimeUnit.MINUTES);
+    FutureWait.await(over);
+    work.forEach(task -> task.cancel(false));
+    signals.thawAll();
+    awaitEndOfWork(work);
+    resourceHistory.record();
+  }
+
+  /** Waits for the last tasks; a submission takes at most half a minute. */
+  private void awaitEndOfWork(List<ScheduledFuture<?>> work) throws InterruptedException {
+    CompletableFuture<Boolean> quiet =
+        poller.pollUntilPresent(
+            () ->
+                work.stream().allMatch(ScheduledFuture::isDone)
+                    ? Optional.of(true)
+                    : Optional.empty(),
+            Duration.ofMillis(500));
+    if (!FutureWait.completesWithin(quiet, WORK_END_TIMEOUT)) {
+      throw new IllegalStateException("the tasks of the soak do not end");
+    }
+  }
+
+  /** Repeats the task; a failure of the soak itself is reported at the end and stops nothing. */
+  private ScheduledFuture<?> repeat(Duration first, Duration pause, Runnable task) {
+    return schedule.scheduleWithFixedDelay(
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            requestLog.addUnexpected("Internal error of the soak: " + e);
+          }
+        },
+        first.toMillis(),
+        pause.toMillis(),
+        TimeUnit.MILLISECONDS);
+  }
+
+  private SoakReport report(String dataset, FaultInjector faults, SoakFinalChecks checks) {
+    List<String> violations = checks.violations();
+    if (!violations.isEmpty()) {
+      cluster.keep();
+    }
+    return new SoakReport(
+        violations.isEmpty() ? SoakReport.OK : SoakReport.VIOLATIONS,
+        plan.seed(),
+        plan.minutes(),
+        dataset,
+        faults.records(),
+        requestLog.accepted().size(),
+        requestLog.refused(),
+        requestLog.requests(),
+        checks.tally(),
+        streamListener.counts(),
+        checks.missedPoints(),
+        checks.auditReport(),
+        resourceHistory.processes(),
+        resourceHistory.disk(),
+        resourceHistory.diskParts(),
+        resourceHistory.topics(),
+        violations,
+        cluster.isKept() ? cluster.folder().toString() : null);
+  }
+
+  @Override
+  public void close() {
+    schedule.shutdownNow();
+  }
+}

@@ -1,0 +1,77 @@
+package io.trainyard.tools.window;
+
+import java.util.Arrays;
+import javafx.animation.AnimationTimer;
+
+/**
+ * Measures the time from one frame to the next. Use it on the JavaFX thread, except {@link #count}.
+ */
+final class FrameTimeRecorder {
+  private static final int FIRST_CAPACITY = 1_024;
+  private static final double NANOS = 1e6;
+
+  private double[] millis = new double[FIRST_CAPACITY];
+  private int count;
+  private long before = System.nanoTime();
+  private volatile long from = Long.MAX_VALUE;
+  private final AnimationTimer timer =
+      new AnimationTimer() {
+        @Override
+        public void handle(long now) {
+          frame(System.nanoTime());
+        }
+      };
+
+  /**
+   * Frame times in milliseconds. Percentiles are weighted by time, not by frames.
+   *
+   * @param frames number of frames
+   */
+  record Stats(int frames, double p50, double p99, double max) {}
+
+  FrameTimeRecorder() {
+    timer.start();
+  }
+
+  /** Starts counting. Safe for any thread, because the JavaFX thread may be busy for long. */
+  void count() {
+    from = System.nanoTime();
+  }
+
+  private void frame(long now) {
+    if (now < from) {
+      before = now;
+      return;
+    }
+    if (count == millis.length) {
+      millis = Arrays.copyOf(millis, 2 * count);
+    }
+    millis[count++] = (now - Math.max(before, from)) / NANOS;
+    before = now;
+  }
+
+  /** Stops and returns the result. An unfinished frame counts with the time it has taken. */
+  Stats stop() {
+    timer.stop();
+    frame(System.nanoTime());
+    double[] sorted = Arrays.copyOf(millis, count);
+    Arrays.sort(sorted);
+    return new Stats(count, at(sorted, 0.5), at(sorted, 0.99), sorted[count - 1]);
+  }
+
+  /**
+   * The frame time below which this fraction of the time passes. A frame of ten seconds thus weighs
+   * as much as hundreds of short ones.
+   */
+  private static double at(double[] sorted, double share) {
+    double wanted = share * Arrays.stream(sorted).sum();
+    double passed = 0;
+    for (double frame : sorted) {
+      passed += frame;
+      if (passed >= wanted) {
+        return frame;
+      }
+    }
+    return sorted[sorted.length - 1];
+  }
+}

@@ -1,0 +1,129 @@
+package io.trainyard.tools.window;
+
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterAddress;
+import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.log.LogBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** A connection with many runs but no cluster. Use it on the JavaFX thread. */
+final class ManyRunsConnection implements ClusterConnection {
+  private static final Instant BEGAN = Instant.parse("2026-01-01T00:00:00Z");
+  private static final List<ModelType> MODELS =
+      List.of(ModelType.CNN, ModelType.MLP, ModelType.LSTM);
+  private static final String[] DATASETS = {"mnist", "fashion", "signs", "letters"};
+
+  private final ReadOnlyObjectWrapper<ConnectionState> state =
+      new ReadOnlyObjectWrapper<>(new ConnectionState.Connected("measured", BEGAN));
+  private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot;
+
+  ManyRunsConnection(int count) {
+    List<RunView> runs = new ArrayList<>();
+    for (int i = count; i > 0; i--) {
+      runs.add(run(i, 0));
+    }
+    snapshot =
+        new ReadOnlyObjectWrapper<>(
+            new ClusterSnapshot(null, null, runs, DatasetNames.NONE, BEGAN));
+  }
+
+  /** Publishes changes of the newest runs, as happens every second. */
+  void updateRuns(int second) {
+    List<RunView> runs = new ArrayList<>(snapshot.get().runs());
+    for (int i = 0; i < 10; i++) {
+      runs.set(i, run(runs.size() - i, second));
+    }
+    snapshot.set(
+        new ClusterSnapshot(null, null, runs, DatasetNames.NONE, BEGAN.plusSeconds(second)));
+  }
+
+  private static RunView run(int number, int second) {
+    ModelType model = MODELS.get(number % MODELS.size());
+    String dataset = DATASETS[number % DATASETS.length];
+    Instant submitted = BEGAN.plusSeconds(60L * number);
+    RunState state = number % 7 == 0 ? RunState.FAILED : RunState.CANCELLED;
+    return new RunView(
+        String.format("%016x", number * 0x9E3779B97F4A7C15L),
+        dataset + "-" + model.name().toLowerCase(Locale.ROOT) + "-" + number,
+        state,
+        submitted.plusSeconds(second),
+        "changed in second " + second,
+        model,
+        dataset,
+        null,
+        Hyperparameters.defaultsOf(model),
+        List.of("batch-" + number % 20),
+        null,
+        false,
+        0,
+        null,
+        1,
+        0,
+        "worker-" + (1 + number % 2),
+        submitted,
+        submitted.plusSeconds(1),
+        submitted.plusSeconds(number % 900),
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        List.of(),
+        null);
+  }
+
+  @Override
+  public ReadOnlyObjectProperty<ConnectionState> state() {
+    return state.getReadOnlyProperty();
+  }
+
+  @Override
+  public ReadOnlyObjectProperty<ClusterSnapshot> snapshot() {
+    return snapshot.getReadOnlyProperty();
+  }
+
+  @Override
+  public TrainyardClient client() {
+    throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "These runs have no cluster.");
+  }
+
+  @Override
+  public Optional<ClusterAddress> address() {
+    return Optional.empty();
+  }
+
+  @Override
+  public LogBuffer log() {
+    return new LogBuffer();
+  }
+
+  @Override
+  public Optional<String> brokers() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void updateRun(RunView run) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void refresh() {
+    snapshot.set(snapshot.get());
+  }
+}
