@@ -22,6 +22,7 @@
     <module>worker-node/client</module>
     <module>infra/local-cluster</module>
     <module>worker-node/simd</module>
+    <module>worker-node/data</module>
     <module>worker-node/engine</module>
     <module>worker-node/node</module>
     <module>desktop-app</module>

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.trainyard</groupId>
+        <artifactId>data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
         <artifactId>engine</artifactId>
         <version>${project.version}</version>
       </dependency>

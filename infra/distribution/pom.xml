@@ -153,6 +153,12 @@
                   </includes>
                 </resource>
                 <resource>
+                  <directory>../../worker-node/data/target</directory>
+                  <includes>
+                    <include>data-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
                   <directory>../../worker-node/engine/target</directory>
                   <includes>
                     <include>engine-${project.version}.jar</include>

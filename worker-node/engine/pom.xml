@@ -12,7 +12,7 @@
 
   <artifactId>engine</artifactId>
   <name>Trainyard :: engine</name>
-  <description>Dataset readers, models, training and evaluation. The only module that uses DL4J.</description>
+  <description>Networks, training, evaluation, and the files of models and checkpoints. The only module that uses DL4J.</description>
 
   <properties>
     <!-- The kernels need the optimising compiler. -->
@@ -40,11 +40,11 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
-      <artifactId>simd</artifactId>
+      <artifactId>data</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.twelvemonkeys.imageio</groupId>
-      <artifactId>imageio-webp</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>simd</artifactId>
     </dependency>
     <dependency>
       <groupId>org.deeplearning4j</groupId>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
+      <artifactId>data</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trainyard</groupId>
       <artifactId>engine</artifactId>
     </dependency>
     <dependency>

@@ -1,7 +1,7 @@
 package io.trainyard.faults;
 
 import io.trainyard.client.NewDataset;
-import io.trainyard.engine.synthetic.SyntheticDigits;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

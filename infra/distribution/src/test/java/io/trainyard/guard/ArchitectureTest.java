@@ -32,10 +32,10 @@ class ArchitectureTest {
           .resideInAnyPackage(MATHS);
 
   @ArchTest
-  static final ArchRule theEngineUsesNoNetworkOrStore =
+  static final ArchRule engineAndDataUseNoNetworkOrStore =
       noClasses()
           .that()
-          .resideInAPackage("io.trainyard.engine..")
+          .resideInAnyPackage("io.trainyard.engine..", "io.trainyard.data..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(NETWORK);
@@ -109,7 +109,8 @@ class ArchitectureTest {
               "io.trainyard.client..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.trainyard.node..", "io.trainyard.engine..");
+          .resideInAnyPackage(
+              "io.trainyard.node..", "io.trainyard.engine..", "io.trainyard.data..");
 
   @ArchTest
   static final ArchRule theDesktopDoesNotUseTheNodeOrItsStores =
@@ -121,6 +122,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.trainyard.node..",
               "io.trainyard.engine..",
+              "io.trainyard.data..",
               "io.vertx..",
               "io.lettuce..",
               "com.datastax..");

@@ -13,7 +13,7 @@ import ai.djl.nn.recurrent.LSTM;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 
 /** The layers of Trainyard's networks, made of those that DJL offers. */
 final class PeerLayers {

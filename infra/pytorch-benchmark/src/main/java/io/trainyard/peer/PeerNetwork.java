@@ -16,8 +16,8 @@ import ai.djl.training.optimizer.Optimizer;
 import ai.djl.training.tracker.Tracker;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
 import java.util.Arrays;
 
 /** A network of PyTorch that learns with Adam and cross-entropy. For one thread. */

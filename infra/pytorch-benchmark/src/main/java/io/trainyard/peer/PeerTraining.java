@@ -2,8 +2,8 @@ package io.trainyard.peer;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemStream;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
 import java.io.IOException;
 import java.util.stream.IntStream;
 

@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.List;
 
 /**

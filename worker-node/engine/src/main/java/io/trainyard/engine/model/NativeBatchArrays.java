@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.data.Batch;
+import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

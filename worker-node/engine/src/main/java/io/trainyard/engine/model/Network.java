@@ -2,9 +2,9 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.SeedMixer;
 import io.trainyard.engine.kernel.SimdConvolutions;
 import io.trainyard.simd.SimdWarmUp;
 import java.nio.ByteBuffer;

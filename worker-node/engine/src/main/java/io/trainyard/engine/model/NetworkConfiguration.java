@@ -2,7 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.data.SeedMixer;
+import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.model.architecture.HiddenLayers;
 import java.util.List;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;

@@ -4,7 +4,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 
 /** The README of a model whose training pictures kept their proportions. */
 final class PictureModelReadme {

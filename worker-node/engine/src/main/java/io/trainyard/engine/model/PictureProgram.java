@@ -1,6 +1,6 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 
 /**
  * Completes Java programs that classify pictures, for people who use a model without Trainyard.

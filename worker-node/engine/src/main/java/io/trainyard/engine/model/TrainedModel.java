@@ -2,8 +2,8 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.data.Batch;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.trainyard.engine.onnx;
 
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.Map;
 import java.util.stream.Collectors;
 

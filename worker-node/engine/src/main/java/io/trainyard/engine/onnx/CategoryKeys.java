@@ -1,7 +1,7 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
-import io.trainyard.engine.table.cell.CategoryCells;
+import io.trainyard.data.table.cell.CategoryCells;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

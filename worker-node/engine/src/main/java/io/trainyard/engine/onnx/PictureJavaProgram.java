@@ -1,7 +1,7 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.PictureProgram;
 import java.util.stream.Collectors;
 

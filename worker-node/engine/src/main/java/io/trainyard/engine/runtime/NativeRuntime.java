@@ -2,8 +2,8 @@ package io.trainyard.engine.runtime;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.kernel.OneDnnAvailability;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;

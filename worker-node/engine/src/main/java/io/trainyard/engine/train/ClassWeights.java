@@ -1,9 +1,9 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemStream;
-import io.trainyard.engine.data.SplitData;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.data.Batch;
+import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.data.SplitData;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import java.util.List;

@@ -10,7 +10,7 @@ public interface TrainingListener {
   /**
    * Called very often, after each step: an iteration, a batch of an evaluation, or a skipped batch.
    * It shows that the training makes progress. Chunks are loaded on another thread; see {@link
-   * io.trainyard.engine.data.ChunkSource#notifying}.
+   * io.trainyard.data.item.ChunkSource#notifying}.
    */
   default void stepDone(TrainingPhase phase) {}
 

@@ -1,11 +1,11 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemStream;
-import io.trainyard.engine.data.PictureAugmentation;
-import io.trainyard.engine.data.PictureAugmenter;
-import io.trainyard.engine.data.SplitData;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.PictureAugmentation;
+import io.trainyard.data.item.PictureAugmenter;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;

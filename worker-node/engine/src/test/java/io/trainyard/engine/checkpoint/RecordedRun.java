@@ -1,7 +1,7 @@
 package io.trainyard.engine.checkpoint;
 
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.AppliedSteering;

@@ -2,8 +2,8 @@ package io.trainyard.engine.checkpoint;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
-import io.trainyard.engine.data.SplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.SteerableHyperparameter;

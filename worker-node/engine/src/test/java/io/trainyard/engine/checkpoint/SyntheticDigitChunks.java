@@ -1,12 +1,12 @@
 package io.trainyard.engine.checkpoint;
 
-import io.trainyard.engine.data.Chunk;
-import io.trainyard.engine.data.ChunkCodec;
-import io.trainyard.engine.data.ChunkSource;
-import io.trainyard.engine.data.InMemorySplitData;
-import io.trainyard.engine.data.SplitData;
-import io.trainyard.engine.data.StreamedSplitData;
-import io.trainyard.engine.synthetic.SyntheticDigits;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

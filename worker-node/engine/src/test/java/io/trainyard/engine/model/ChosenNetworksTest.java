@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
+import io.trainyard.data.item.Batch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

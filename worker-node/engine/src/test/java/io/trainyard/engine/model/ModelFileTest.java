@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
+import io.trainyard.data.item.Batch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,9 +11,9 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
-import io.trainyard.engine.picture.PredictionItem;
-import io.trainyard.engine.table.PredictionRowEncoder;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.data.table.PredictionRowEncoder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -228,18 +227,8 @@ class ModelReadmeTest {
 
   /** A JPEG for printers, with four inks instead of three colours. */
   private Path inks() throws Exception {
-    try (InputStream in =
-        Objects.requireNonNull(
-            getClass()
-                .getResourceAsStream("/io/trainyard/engine/picture/file/sample-pictures.txt"))) {
-      String line =
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .filter(sample -> sample.startsWith("CMYK JPEG|"))
-              .findFirst()
-              .orElseThrow();
-      byte[] jpeg = Base64.getDecoder().decode(line.substring(line.indexOf('|') + 1));
-      return Files.write(folder.resolve("inks.jpg"), jpeg);
+    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("cmyk.jpg"))) {
+      return Files.write(folder.resolve("inks.jpg"), in.readAllBytes());
     }
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.TrainedModel;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.data.Chunk;
-import io.trainyard.engine.data.ChunkCodec;
-import io.trainyard.engine.data.InMemorySplitData;
-import io.trainyard.engine.data.IndexedItems;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.IndexedItems;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.IndexedItems;
-import io.trainyard.engine.data.ItemShape;
-import io.trainyard.engine.data.SplitData;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.trainyard.engine.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Offset.offset;
 
-import io.trainyard.engine.data.Batch;
+import io.trainyard.data.item.Batch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.Batch;
-import io.trainyard.engine.data.InMemorySplitData;
-import io.trainyard.engine.data.ItemShape;
-import io.trainyard.engine.data.ItemStream;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.synthetic.SyntheticDigits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.engine.data.ChunkSize;
+import io.trainyard.data.item.ChunkSize;
 
 /**
  * How much of a dataset a worker holds in memory.

@@ -1,8 +1,8 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.engine.data.SplitData;
-import io.trainyard.engine.data.StreamedSplitData;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.StreamedSplitData;
 
 /**
  * A dataset that is ready for training.

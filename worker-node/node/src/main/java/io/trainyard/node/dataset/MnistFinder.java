@@ -2,7 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.idx.IdxFilePaths;
+import io.trainyard.data.idx.IdxFilePaths;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

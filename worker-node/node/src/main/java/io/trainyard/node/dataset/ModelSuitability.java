@@ -5,7 +5,7 @@ import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.Comparator;

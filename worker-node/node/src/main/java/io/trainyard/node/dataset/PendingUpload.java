@@ -2,7 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
-import io.trainyard.engine.staging.ParsedDataset;
+import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.StagingDirectories.StagingDirectory;
 import io.trainyard.node.service.DatasetUpload;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetSplit;
-import io.trainyard.engine.data.ChunkCodec;
-import io.trainyard.engine.data.IndexedItems;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.IndexedItems;
 import io.trainyard.node.store.BlobRecord;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.ClassCount;
-import io.trainyard.engine.data.IndexedItems;
-import io.trainyard.engine.synthetic.SyntheticDigits;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

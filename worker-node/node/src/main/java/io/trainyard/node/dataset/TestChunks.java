@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.engine.data.Chunk;
+import io.trainyard.data.item.Chunk;
 import io.trainyard.node.cache.BlobCache;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

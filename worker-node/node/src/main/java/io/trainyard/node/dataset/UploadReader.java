@@ -4,7 +4,7 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.staging.ParsedDataset;
+import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetStoringProgress.ActiveIngest;
 import io.trainyard.node.dataset.PendingUpload.UploadFiles;
 import io.trainyard.node.dataset.PendingUpload.UploadItems;

@@ -1,8 +1,8 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.data.ItemShape;
-import io.trainyard.engine.data.SplitData;
-import io.trainyard.engine.data.StreamedSplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.dataset.LoadedDataset;

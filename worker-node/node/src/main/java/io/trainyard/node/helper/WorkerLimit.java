@@ -3,7 +3,7 @@ package io.trainyard.node.helper;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.engine.data.StreamedSplitData;
+import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.engine.archive.ZipDirectorySize;
+import io.trainyard.data.archive.ZipDirectorySize;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,7 +10,7 @@ import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedDataset;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
-import io.trainyard.engine.data.ChunkSize;
+import io.trainyard.data.item.ChunkSize;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.messaging.Journal;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.engine.data.IndexedItems;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
 import java.nio.ByteBuffer;
 
 /** A source without items. */

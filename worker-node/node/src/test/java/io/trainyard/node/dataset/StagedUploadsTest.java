@@ -12,7 +12,7 @@ import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.staging.ParsedDataset;
+import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;

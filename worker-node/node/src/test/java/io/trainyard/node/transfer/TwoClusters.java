@@ -20,7 +20,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ImportAnswer;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.master.predict.SmallModel;

@@ -13,7 +13,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.engine.synthetic.SyntheticDigits;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.dataset.DatasetCatalog;

@@ -2,7 +2,7 @@ package io.trainyard.engine.model.architecture;
 
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.simd.ConvolutionLayers;
 import java.util.List;
 import java.util.Optional;

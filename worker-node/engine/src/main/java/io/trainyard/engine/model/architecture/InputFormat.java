@@ -1,7 +1,7 @@
 package io.trainyard.engine.model.architecture;
 
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

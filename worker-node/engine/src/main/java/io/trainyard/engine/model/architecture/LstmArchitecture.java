@@ -1,6 +1,6 @@
 package io.trainyard.engine.model.architecture;
 
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import java.util.List;
 import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;

@@ -5,7 +5,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.simd.ConvolutionLayers;
 import java.util.List;
 import java.util.Optional;

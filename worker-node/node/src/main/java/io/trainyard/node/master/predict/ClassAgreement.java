@@ -2,9 +2,9 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ItemPrediction;
-import io.trainyard.engine.table.cell.CategoryCells;
-import io.trainyard.engine.table.cell.CellText;
-import io.trainyard.engine.table.cell.WordIndex;
+import io.trainyard.data.table.cell.CategoryCells;
+import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.List;

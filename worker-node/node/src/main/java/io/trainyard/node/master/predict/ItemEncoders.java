@@ -6,7 +6,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.data.ItemShape;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.function.Function;
 

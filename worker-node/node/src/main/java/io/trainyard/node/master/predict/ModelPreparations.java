@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.table.StoredTablePreparation;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.table.StoredTablePreparation;
 import java.util.Optional;
 import java.util.function.Function;
 

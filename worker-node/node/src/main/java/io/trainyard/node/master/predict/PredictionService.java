@@ -7,7 +7,7 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
-import io.trainyard.engine.data.Chunk;
+import io.trainyard.data.item.Chunk;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
 import io.trainyard.node.run.RunRegistry;

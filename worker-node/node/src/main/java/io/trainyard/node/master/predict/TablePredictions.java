@@ -1,9 +1,9 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.engine.staging.DatasetFile;
-import io.trainyard.engine.table.PredictionRowEncoder;
-import io.trainyard.engine.table.TableRows;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.TableRows;
 import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;

@@ -5,7 +5,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.engine.data.Chunk;
+import io.trainyard.data.item.Chunk;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.node.dataset.ItemSampler;
 import java.io.IOException;

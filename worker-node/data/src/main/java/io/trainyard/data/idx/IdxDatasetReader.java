@@ -1,0 +1,97 @@
+package io.trainyard.data.idx;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.picture.DrawingDetection;
+import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads IDX files as a dataset. Unlike other formats, a single invalid item makes it reject
+ * everything. Blocking; not thread-safe.
+ */
+public final class IdxDatasetReader {
+  private IdxDatasetReader() {}
+
+  /**
+   * Opens and validates all files.
+   *
+   * @param folder where files are unpacked until the returned dataset is closed
+   * @param holdOut which items become test items if there is no test set
+   * @throws InvalidIdxFileException naming the file and the byte at fault
+   */
+  public static ParsedDataset read(
+      IdxFilePaths files, Path folder, StagingLimits limits, HoldOut holdOut) throws IOException {
+    IdxDataset idx = IdxDataset.open(files, folder, new IdxFileSizeLimit(limits.maxBytes()));
+    if (holdOut.share() == 0 || idx.test().isPresent()) {
+      return withoutHoldOut(idx);
+    }
+    try (idx) {
+      return withHoldOut(idx, folder, limits, holdOut);
+    }
+  }
+
+  private static ParsedDataset withoutHoldOut(IdxDataset idx) throws IOException {
+    return toDataset(idx.training(), idx.test(), idx.balance(), idx.warnings(), idx::close);
+  }
+
+  /** Copies the items to two files, because the seed decides which split an item belongs to. */
+  private static ParsedDataset withHoldOut(
+      IdxDataset idx, Path folder, StagingLimits limits, HoldOut holdOut) throws IOException {
+    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
+    try {
+      IndexedItems items = idx.training();
+      // Also those classes that no item has.
+      List<String> names = idx.balance().names();
+      names.forEach(name -> staging.classes().numberOf(name));
+      byte[] item = new byte[items.itemBytes()];
+      for (long index = 0; index < items.items(); index++) {
+        items.read(index, ByteBuffer.wrap(item));
+        staging.add(ItemStaging.TargetSplit.TRAINING, names.get(items.label(index)), item);
+      }
+      return toDataset(
+          staging.training(items.itemShape(), NumberFormat.BYTE),
+          staging.test(items.itemShape(), NumberFormat.BYTE),
+          staging.balance(),
+          idx.warnings(),
+          staging::close);
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  private static ParsedDataset toDataset(
+      IndexedItems training,
+      Optional<IndexedItems> test,
+      ClassCounts balance,
+      List<String> labelWarnings,
+      ParsedDataset.StagedFiles stagedFiles)
+      throws IOException {
+    List<String> warnings = new ArrayList<>(labelWarnings);
+    balance.imbalance().ifPresent(warnings::add);
+    return new ParsedDataset(
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        training,
+        test,
+        balance,
+        List.of(),
+        List.of(),
+        0,
+        List.of(),
+        warnings,
+        DrawingDetection.preparation(training, balance.names()),
+        List.of(),
+        stagedFiles);
+  }
+}

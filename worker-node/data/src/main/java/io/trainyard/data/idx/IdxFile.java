@@ -1,0 +1,166 @@
+package io.trainyard.data.idx;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A complete IDX file whose length matches its header. Thread-safe: any thread can read at any
+ * position. A gzip file, detected by its first two bytes, is unpacked to a temporary file, but only
+ * up to the length that its header declares, so a gzip bomb does no harm. Closing it deletes the
+ * unpacked file.
+ */
+final class IdxFile implements AutoCloseable {
+  private static final int COPY_BYTES = 1 << 16;
+
+  private final IdxHeader header;
+  private final FileChannel channel;
+  private final @Nullable Path staged;
+
+  private IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) {
+    this.header = header;
+    this.channel = channel;
+    this.staged = staged;
+  }
+
+  static IdxFile open(IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits)
+      throws IOException {
+    return isGzip(file)
+        ? openPacked(role, file, stagingDir, limits)
+        : openPlain(role, file, limits);
+  }
+
+  IdxHeader header() {
+    return header;
+  }
+
+  /**
+   * Fills the buffer from the data after the header.
+   *
+   * @param offset in bytes, from the start of the first item
+   */
+  void read(long offset, ByteBuffer into) throws IOException {
+    long position = header.bytes() + offset;
+    while (into.hasRemaining()) {
+      int read = channel.read(into, position);
+      if (read < 0) {
+        throw new EOFException(
+            "the " + header.role().displayName() + " file became shorter while it was read");
+      }
+      position += read;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+    if (staged != null) {
+      Files.deleteIfExists(staged);
+    }
+  }
+
+  private static IdxFile openPlain(IdxFileRole role, Path file, IdxFileSizeLimit limits)
+      throws IOException {
+    IdxHeader header;
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      header = IdxHeader.read(role, in);
+    }
+    checkLimit(header, limits);
+    long size = Files.size(file);
+    if (size < header.fileBytes()) {
+      throw truncated(header, size);
+    }
+    if (size > header.fileBytes()) {
+      throw trailing(header);
+    }
+    return new IdxFile(header, FileChannel.open(file, StandardOpenOption.READ), null);
+  }
+
+  private static IdxFile openPacked(
+      IdxFileRole role, Path file, Path stagingDir, IdxFileSizeLimit limits) throws IOException {
+    Path staged = Files.createTempFile(stagingDir, "idx-", ".staged");
+    try {
+      IdxHeader header = unpack(role, file, staged, limits);
+      return new IdxFile(header, FileChannel.open(staged, StandardOpenOption.READ), staged);
+    } catch (IOException | RuntimeException e) {
+      Files.deleteIfExists(staged);
+      throw e;
+    }
+  }
+
+  private static IdxHeader unpack(IdxFileRole role, Path file, Path staged, IdxFileSizeLimit limits)
+      throws IOException {
+    CountingInputStream counted = null;
+    try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
+        CountingInputStream in = new CountingInputStream(new GZIPInputStream(raw, COPY_BYTES));
+        OutputStream out = Files.newOutputStream(staged)) {
+      counted = in;
+      IdxHeader header = IdxHeader.read(role, in);
+      checkLimit(header, limits);
+      out.write(new byte[header.bytes()]);
+      copy(header, in, out);
+      return header;
+    } catch (ZipException | EOFException e) {
+      throw new InvalidIdxFileException(
+          role,
+          counted == null ? 0 : counted.count(),
+          "cannot be unpacked: its gzip data is damaged or cut off");
+    }
+  }
+
+  private static void copy(IdxHeader header, CountingInputStream in, OutputStream out)
+      throws IOException {
+    byte[] buffer = new byte[COPY_BYTES];
+    while (in.count() < header.fileBytes()) {
+      int wanted = (int) Math.min(buffer.length, header.fileBytes() - in.count());
+      int read = in.read(buffer, 0, wanted);
+      if (read < 0) {
+        throw truncated(header, in.count());
+      }
+      out.write(buffer, 0, read);
+    }
+    if (in.read() >= 0) {
+      throw trailing(header);
+    }
+  }
+
+  private static void checkLimit(IdxHeader header, IdxFileSizeLimit limits) {
+    if (header.fileBytes() > limits.maxBytes()) {
+      throw new InvalidIdxFileException(
+          header.role(),
+          4,
+          "declares " + header.fileBytes() + " bytes, more than the limit of " + limits.maxBytes());
+    }
+  }
+
+  private static InvalidIdxFileException truncated(IdxHeader header, long size) {
+    return new InvalidIdxFileException(
+        header.role(),
+        size,
+        "is cut off: its header declares " + header.fileBytes() + " bytes, but it ends at " + size);
+  }
+
+  private static InvalidIdxFileException trailing(IdxHeader header) {
+    return new InvalidIdxFileException(
+        header.role(),
+        header.fileBytes(),
+        "has extra data after its last item, at byte " + header.fileBytes());
+  }
+
+  private static boolean isGzip(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] magic = in.readNBytes(2);
+      return magic.length == 2 && (magic[0] & 0xFF) == 0x1F && (magic[1] & 0xFF) == 0x8B;
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.trainyard.data.item;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import java.nio.ByteBuffer;
+
+/**
+ * A validated raw chunk: whole items, each a two-byte label followed by its numbers. Thread-safe as
+ * long as nobody changes the array, which is not copied.
+ */
+public final class Chunk {
+  private static final float BYTE_SCALE = 1f / 255f;
+
+  private final byte[] raw;
+  private final NumberFormat format;
+  private final int itemBytes;
+  private final int items;
+
+  Chunk(byte[] raw, NumberFormat format, int itemSize) {
+    this.raw = raw;
+    this.format = format;
+    this.itemBytes = itemSize * format.bytes();
+    this.items = raw.length / (ChunkSize.LABEL_BYTES + itemBytes);
+  }
+
+  public int items() {
+    return items;
+  }
+
+  public int label(int index) {
+    int at = start(index);
+    return (raw[at] & 0xFF) << 8 | (raw[at + 1] & 0xFF);
+  }
+
+  /** Returns a copy of an item's bytes. */
+  public ByteBuffer item(int index) {
+    byte[] copy = new byte[itemBytes];
+    System.arraycopy(raw, start(index) + ChunkSize.LABEL_BYTES, copy, 0, itemBytes);
+    return ByteBuffer.wrap(copy);
+  }
+
+  /** The live array. */
+  public byte[] raw() {
+    return raw;
+  }
+
+  /** A chunk of the same layout with one item, which its owner fills through {@link #raw}. */
+  Chunk bufferForOneItem() {
+    return new Chunk(
+        new byte[ChunkSize.LABEL_BYTES + itemBytes], format, itemBytes / format.bytes());
+  }
+
+  /**
+   * Writes an item as floats: bytes are scaled to 0..1, floats stay as they are.
+   *
+   * @param order for each float to write, the index of the item's number
+   */
+  void copyItem(int index, int[] order, float[] into, int offset) {
+    int from = start(index) + ChunkSize.LABEL_BYTES;
+    if (format == NumberFormat.FLOAT) {
+      floats(ByteBuffer.wrap(raw, from, itemBytes).slice(), order, into, offset);
+      return;
+    }
+    for (int i = 0; i < order.length; i++) {
+      into[offset + i] = (raw[from + order[i]] & 0xFF) * BYTE_SCALE;
+    }
+  }
+
+  /** Writes a picture's bytes as floats from 0 to 1, in the item's order. */
+  void copyBytes(int index, float[] into) {
+    if (format != NumberFormat.BYTE) {
+      throw new IllegalStateException("the items are not pictures");
+    }
+    int from = start(index) + ChunkSize.LABEL_BYTES;
+    for (int i = 0; i < into.length; i++) {
+      into[i] = (raw[from + i] & 0xFF) * BYTE_SCALE;
+    }
+  }
+
+  private static void floats(ByteBuffer item, int[] order, float[] into, int offset) {
+    for (int i = 0; i < order.length; i++) {
+      into[offset + i] = item.getFloat(order[i] * Float.BYTES);
+    }
+  }
+
+  private int start(int index) {
+    if (index < 0 || index >= items) {
+      throw new IndexOutOfBoundsException("item " + index + " of " + items);
+    }
+    return index * (ChunkSize.LABEL_BYTES + itemBytes);
+  }
+}

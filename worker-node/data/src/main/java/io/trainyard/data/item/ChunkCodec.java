@@ -1,0 +1,109 @@
+package io.trainyard.data.item;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.PrimitiveIterator;
+
+/**
+ * The uncompressed layout of chunks: consecutive items, each a two-byte big-endian label followed
+ * by its numbers. A chunk holds as many whole items as fit into {@value ChunkSize#MAX_BYTES} bytes;
+ * only the last one of a split is smaller.
+ */
+public final class ChunkCodec {
+  private final ItemShape shape;
+  private final NumberFormat format;
+  private final int classes;
+  private final int chunkBytes;
+
+  /** For items of bytes. */
+  public ChunkCodec(ItemShape shape, int classes) {
+    this(shape, NumberFormat.BYTE, classes, ChunkSize.MAX_BYTES);
+  }
+
+  public ChunkCodec(ItemShape shape, NumberFormat format, int classes) {
+    this(shape, format, classes, ChunkSize.MAX_BYTES);
+  }
+
+  /** With another chunk size, so that tests can make many chunks from few items. */
+  ChunkCodec(ItemShape shape, NumberFormat format, int classes, int chunkBytes) {
+    long itemBytes = (long) shape.size() * format.bytes();
+    if (itemBytes > chunkBytes - ChunkSize.LABEL_BYTES) {
+      throw new IllegalArgumentException(
+          "an item of " + itemBytes + " bytes does not fit into a chunk of " + chunkBytes);
+    }
+    this.shape = shape;
+    this.format = format;
+    this.classes = classes;
+    this.chunkBytes = chunkBytes;
+  }
+
+  /** The number of items in every chunk except the last one. */
+  public int itemsPerChunk() {
+    return chunkBytes / recordBytes();
+  }
+
+  /** The size of every chunk except the last one. */
+  public int fullChunkBytes() {
+    return itemsPerChunk() * recordBytes();
+  }
+
+  /** Receives the finished chunks, in order. */
+  public interface ChunkConsumer {
+    /** Receives a chunk and may keep its array. */
+    void accept(byte[] raw, int items) throws IOException;
+  }
+
+  /**
+   * Packs items in the given order. Holds one chunk in memory.
+   *
+   * @return the number of items packed
+   */
+  public long pack(
+      IndexedItems source, PrimitiveIterator.OfLong indices, ChunkConsumer chunkConsumer)
+      throws IOException {
+    ByteBuffer chunk = ByteBuffer.allocate(fullChunkBytes());
+    long packed = 0;
+    while (indices.hasNext()) {
+      long index = indices.nextLong();
+      chunk.putShort((short) source.label(index));
+      source.read(index, chunk);
+      packed++;
+      if (!chunk.hasRemaining()) {
+        chunkConsumer.accept(chunk.array().clone(), itemsPerChunk());
+        chunk.clear();
+      }
+    }
+    if (chunk.position() > 0) {
+      byte[] last = new byte[chunk.position()];
+      chunk.flip().get(last);
+      chunkConsumer.accept(last, last.length / recordBytes());
+    }
+    return packed;
+  }
+
+  /**
+   * Reads a chunk without copying it.
+   *
+   * @throws CorruptChunkException if the size is not a whole number of items or a label is out of
+   *     range
+   */
+  public Chunk unpack(byte[] raw) {
+    if (raw.length == 0 || raw.length % recordBytes() != 0 || raw.length > chunkBytes) {
+      throw new CorruptChunkException(
+          "a chunk of " + raw.length + " bytes is not a whole number of items of " + shape);
+    }
+    Chunk chunk = new Chunk(raw, format, shape.size());
+    for (int i = 0; i < chunk.items(); i++) {
+      if (chunk.label(i) >= classes) {
+        throw new CorruptChunkException(
+            "item " + i + " has label " + chunk.label(i) + " of " + classes + " classes");
+      }
+    }
+    return chunk;
+  }
+
+  private int recordBytes() {
+    return ChunkSize.LABEL_BYTES + shape.size() * format.bytes();
+  }
+}

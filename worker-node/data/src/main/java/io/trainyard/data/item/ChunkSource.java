@@ -1,0 +1,41 @@
+package io.trainyard.data.item;
+
+import java.io.IOException;
+
+/** Loads the chunks of a split. Also called on threads other than the learning thread. */
+public interface ChunkSource {
+  int chunks();
+
+  /** Loads and validates one chunk. Blocking. */
+  Chunk load(int index) throws IOException;
+
+  /** Takes back a chunk that is not read any more; {@link #load} may overwrite its array. */
+  default void recycle(Chunk chunk) {}
+
+  /**
+   * Wraps a source to report every loaded chunk, which shows progress while a window of chunks is
+   * loaded.
+   *
+   * @param loaded called after each chunk, on the loading thread
+   */
+  static ChunkSource notifying(ChunkSource source, Runnable loaded) {
+    return new ChunkSource() {
+      @Override
+      public int chunks() {
+        return source.chunks();
+      }
+
+      @Override
+      public Chunk load(int index) throws IOException {
+        Chunk chunk = source.load(index);
+        loaded.run();
+        return chunk;
+      }
+
+      @Override
+      public void recycle(Chunk chunk) {
+        source.recycle(chunk);
+      }
+    };
+  }
+}

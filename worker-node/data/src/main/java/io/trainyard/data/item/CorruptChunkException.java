@@ -1,0 +1,10 @@
+package io.trainyard.data.item;
+
+/** A chunk's bytes contradict its dataset. The network never learns from such a chunk. */
+public final class CorruptChunkException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public CorruptChunkException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,25 @@
+package io.trainyard.data.item;
+
+import java.io.IOException;
+
+/** One pass over the items of a split. Not thread-safe. */
+public interface ItemStream extends AutoCloseable {
+  /**
+   * Clears the batch and fills it with the next items. Only the last batch may be partly filled.
+   *
+   * @return false if no items are left
+   * @throws IOException if a chunk cannot be loaded
+   */
+  boolean next(Batch batch) throws IOException;
+
+  /**
+   * Skips items as if they had been read.
+   *
+   * @return the number of skipped items, which is smaller than requested only at the end
+   * @throws IOException if a chunk cannot be loaded
+   */
+  long skip(long items) throws IOException;
+
+  @Override
+  default void close() {}
+}

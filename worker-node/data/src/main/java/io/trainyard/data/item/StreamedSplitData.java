@@ -1,0 +1,61 @@
+package io.trainyard.data.item;
+
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A split that is too large for memory. Chunks are loaded in an order given by seed and epoch, one
+ * ahead on the executor, and items are shuffled within a window of chunks. With temporary files,
+ * each pass keeps two chunks in memory; without them or on a full disk, at most window + 1.
+ */
+public final class StreamedSplitData implements SplitData {
+  private final ChunkSource source;
+  private final long items;
+  private final int window;
+  private final Executor fetcher;
+  private final @Nullable TemporaryFiles files;
+
+  /** Keeps the window in memory. */
+  public StreamedSplitData(ChunkSource source, long items, int window, Executor fetcher) {
+    this(source, items, window, fetcher, null);
+  }
+
+  /**
+   * @param window number of chunks whose items are shuffled together, at least 1
+   * @param fetcher loads one chunk at a time for each pass; must not run on the learning thread
+   * @param files for the chunks of the window; the order of the items does not depend on them
+   */
+  public StreamedSplitData(
+      ChunkSource source,
+      long items,
+      int window,
+      Executor fetcher,
+      @Nullable TemporaryFiles files) {
+    if (window < 1) {
+      throw new IllegalArgumentException("a window has at least one chunk, not " + window);
+    }
+    this.source = source;
+    this.items = items;
+    this.window = window;
+    this.fetcher = fetcher;
+    this.files = files;
+  }
+
+  @Override
+  public long items() {
+    return items;
+  }
+
+  @Override
+  public ItemStream shuffled(long seed, int epoch) {
+    int chunks = Math.min(window, source.chunks());
+    // A single chunk passes through memory anyway.
+    ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null, source::recycle);
+    return WindowedItemStream.shuffled(source, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
+  }
+
+  @Override
+  public ItemStream inOrder() {
+    return WindowedItemStream.inOrder(source, fetcher);
+  }
+}

@@ -1,0 +1,61 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.picture.file.ChannelPixels;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out how pictures should be prepared for a dataset that has no picture files. */
+public final class DrawingDetection {
+  private static final int SAMPLES = 100;
+  private static final double MIN_SHARE = 0.9;
+
+  private DrawingDetection() {}
+
+  /**
+   * Returns the preparation to store, or null if it follows from the shape and the labels, as for
+   * MNIST, or if the items are not pictures.
+   */
+  public static @Nullable PicturePreparation preparation(IndexedItems items, List<String> labels)
+      throws IOException {
+    List<Integer> shape = items.itemShape().dimensions();
+    boolean known = PicturePreparationFinder.of(null, shape, labels).fit() == Fit.DRAWING;
+    if (known || items.itemShape().pictureChannels() == 0 || items.format() != NumberFormat.BYTE) {
+      return null;
+    }
+    return new PicturePreparation(areDrawings(items) ? Fit.DRAWING : Fit.PAD);
+  }
+
+  /** Whether nearly all items are light ink on a dark background. */
+  private static boolean areDrawings(IndexedItems items) throws IOException {
+    if (items.itemShape().pictureChannels() != 1) {
+      return false;
+    }
+    InterleavedOrder order = new InterleavedOrder(items.items());
+    long samples = Math.min(SAMPLES, items.items());
+    int drawings = 0;
+    for (long i = 0; i < samples; i++) {
+      ChannelPixels item = item(items, order.indexAt(i));
+      drawings +=
+          !DrawingItemConverter.hasLightBorder(item) && DrawingNormalizer.isDrawing(item) ? 1 : 0;
+    }
+    return drawings >= MIN_SHARE * samples;
+  }
+
+  private static ChannelPixels item(IndexedItems items, long index) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
+    items.read(index, bytes);
+    float[] values = new float[bytes.capacity()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = bytes.get(i) & 0xFF;
+    }
+    return new ChannelPixels(items.itemShape().length(1), items.itemShape().length(0), values);
+  }
+}

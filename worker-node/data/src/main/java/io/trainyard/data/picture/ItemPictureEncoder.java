@@ -1,0 +1,68 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.PictureOptions.Size;
+import io.trainyard.data.picture.file.RgbPixels;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import javax.imageio.ImageIO;
+
+/** Converts items back to pictures for display. */
+public final class ItemPictureEncoder {
+  private static final int MAX_SIDE = 64;
+
+  private ItemPictureEncoder() {}
+
+  /**
+   * Returns the item as a PNG, scaled down to at most 64 pixels per side.
+   *
+   * @param item its bytes, one per number
+   * @return empty if the item is not a picture: rows x columns with one or three channels
+   */
+  public static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item) throws IOException {
+    if (shape.pictureChannels() == 0) {
+      return Optional.empty();
+    }
+    RgbPixels pixels = pixels(shape, item);
+    int longer = Math.max(pixels.rows(), pixels.columns());
+    if (longer > MAX_SIDE) {
+      int rows = Math.max(1, pixels.rows() * MAX_SIDE / longer);
+      int columns = Math.max(1, pixels.columns() * MAX_SIDE / longer);
+      pixels = PictureScaling.resize(new Size(rows, columns), pixels);
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ImageIO.write(image(pixels), "png", out);
+    return Optional.of(out.toByteArray());
+  }
+
+  private static RgbPixels pixels(ItemShape shape, ByteBuffer item) {
+    int rows = shape.length(0);
+    int columns = shape.length(1);
+    int channels = shape.pictureChannels();
+    byte[] rgb = new byte[rows * columns * RgbPixels.CHANNELS];
+    for (int i = 0; i < rgb.length; i++) {
+      int pixel = i / RgbPixels.CHANNELS;
+      rgb[i] = item.get(channels == 1 ? pixel : i);
+    }
+    return new RgbPixels(rows, columns, rgb);
+  }
+
+  private static BufferedImage image(RgbPixels pixels) {
+    BufferedImage image =
+        new BufferedImage(pixels.columns(), pixels.rows(), BufferedImage.TYPE_INT_RGB);
+    for (int row = 0; row < pixels.rows(); row++) {
+      for (int column = 0; column < pixels.columns(); column++) {
+        image.setRGB(
+            column,
+            row,
+            pixels.value(row, column, 0) << 16
+                | pixels.value(row, column, 1) << 8
+                | pixels.value(row, column, 2));
+      }
+    }
+    return image;
+  }
+}

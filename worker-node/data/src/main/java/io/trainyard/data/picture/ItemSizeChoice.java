@@ -1,0 +1,64 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.data.picture.PictureOptions.Size;
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.PictureArchive;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Chooses the size of the items if the user does not: that of most pictures, if it is small enough
+ * to learn from, or else one that a network learns quickly.
+ */
+final class ItemSizeChoice {
+  private static final int SAMPLES = 100;
+  private static final int MAX_OWN_SIDE = 256;
+  private static final int USUAL_SIDE = 64;
+
+  private ItemSizeChoice() {}
+
+  /** Chooses by some pictures of the archive; empty if none of them can be read. */
+  static Optional<Size> choose(PictureArchive archive) throws IOException {
+    List<Size> sizes = new ArrayList<>();
+    archive.forSome(
+        SAMPLES,
+        picture -> {
+          try {
+            PictureDecoder.Header header = PictureDecoder.readHeader(picture.unpack());
+            sizes.add(new Size(header.rows(), header.columns()));
+          } catch (UnreadablePictureException e) {
+            // Reported when the pictures are read.
+          }
+        });
+    return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes));
+  }
+
+  static Size choose(List<Size> sizes) {
+    Map<Size, Integer> counts = new LinkedHashMap<>();
+    sizes.forEach(size -> counts.merge(size, 1, Integer::sum));
+    Map.Entry<Size, Integer> most =
+        counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
+    if (2 * most.getValue() > sizes.size()) {
+      return longerSide(most.getKey()) <= MAX_OWN_SIDE ? most.getKey() : reduced(most.getKey());
+    }
+    int[] sides = sizes.stream().mapToInt(ItemSizeChoice::longerSide).sorted().toArray();
+    int side = Math.min(USUAL_SIDE, sides[sides.length / 2]);
+    return new Size(side, side);
+  }
+
+  private static Size reduced(Size size) {
+    double scale = (double) USUAL_SIDE / longerSide(size);
+    return new Size(
+        Math.max(1, (int) Math.round(size.rows() * scale)),
+        Math.max(1, (int) Math.round(size.columns() * scale)));
+  }
+
+  private static int longerSide(Size size) {
+    return Math.max(size.rows(), size.columns());
+  }
+}

@@ -1,0 +1,114 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Reads a zip archive of pictures. Files that are not valid pictures are left out and reported.
+ * Holds one picture in memory, whatever the archive's size. Blocking; not thread-safe.
+ */
+public final class PictureDatasetReader {
+  private static final int MAX_NAMED = 3;
+
+  private final ItemStaging staging;
+  private final PictureStaging pictures;
+  private final Path folder;
+  private final DatasetFaults faults = new DatasetFaults();
+  private final List<String> notes = new ArrayList<>();
+
+  private PictureDatasetReader(ItemStaging staging, PictureOptions options, Path folder) {
+    this.staging = staging;
+    this.pictures = new PictureStaging(staging, options);
+    this.folder = folder;
+  }
+
+  /**
+   * Reads an archive.
+   *
+   * @param test pictures of the test set; without it, those in a folder with a name such as test
+   * @param folder where the items are staged until the returned dataset is closed
+   * @param holdOut which pictures become test items if there is no test archive
+   * @throws TrainyardException INVALID_DATASET if the archive is rejected as a whole
+   */
+  public static ParsedDataset read(
+      DatasetFile archive,
+      Optional<DatasetFile> test,
+      PictureOptions options,
+      Path folder,
+      StagingLimits limits,
+      HoldOut holdOut)
+      throws IOException {
+    ItemStaging staging =
+        ItemStaging.open(folder, limits, test.isPresent() ? HoldOut.NONE : holdOut);
+    try {
+      PictureDatasetReader reader = new PictureDatasetReader(staging, options, folder);
+      reader.read(archive, false);
+      if (test.isPresent()) {
+        reader.read(test.get(), true);
+      }
+      return reader.toDataset();
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  private void read(DatasetFile file, boolean allTest) throws IOException {
+    List<String> knownClasses = staging.classes().sortedNames();
+    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses)) {
+      pictures.chooseSize(archive);
+      notes.addAll(archive.forEach(picture -> read(archive, picture, allTest)));
+    }
+  }
+
+  private void read(PictureArchive archive, PictureArchive.Picture picture, boolean allTest)
+      throws IOException {
+    try {
+      byte[] file = picture.unpack();
+      if (!picture.path().hasEnding() && PictureDecoder.isUnknown(file)) {
+        return; // a text such as LICENSE
+      }
+      pictures.add(
+          allTest ? TargetSplit.TEST : picture.place().split(),
+          picture.place().className().orElseThrow(),
+          PictureDecoder.decode(file, PictureStaging.FIT, archive.pixelLimit()).pixels());
+    } catch (UnreadablePictureException e) {
+      faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(e.getMessage())));
+    }
+  }
+
+  private ParsedDataset toDataset() throws IOException {
+    if (staging.items() == 0) {
+      TrainyardException refusal =
+          DatasetErrors.invalidFile(
+              "None of the pictures can be read: "
+                  + faults.first().stream()
+                      .limit(MAX_NAMED)
+                      .map(DatasetFault::words)
+                      .collect(Collectors.joining("; "))
+                  + ".");
+      throw DatasetErrors.withFaults(refusal, faults.count(), faults.count(), faults.first());
+    }
+    List<String> warnings = DatasetCheck.check(staging, faults);
+    warnings.addAll(notes);
+    return pictures.toDataset(faults, warnings);
+  }
+}

@@ -1,0 +1,140 @@
+package io.trainyard.data.picture.file;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.error.TrainyardException;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import javax.imageio.ImageReadParam;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.ImageInputStream;
+
+/**
+ * Decodes picture files from outside, for datasets and predictions alike, with limited memory. The
+ * header is checked before any pixel is decoded, and of large pictures only every n-th pixel is.
+ */
+public final class PictureDecoder {
+  /** Maximum number of decoded pixels. */
+  private static final long MAX_DECODED_PIXELS = 4_000_000;
+
+  /** Drawings are decoded with down to this many pixels a side. */
+  private static final int MAX_DRAWING_SIDE = 1024;
+
+  private PictureDecoder() {}
+
+  /** The size that a picture's header declares. */
+  public record Header(int rows, int columns) {
+    public long pixels() {
+      return (long) rows * columns;
+    }
+  }
+
+  /** Checks each header before the picture is decoded. */
+  public interface HeaderCheck {
+    HeaderCheck NONE = header -> {};
+
+    /** Throws an exception to reject the picture. */
+    void check(Header header) throws UnreadablePictureException;
+  }
+
+  /**
+   * Decodes a file.
+   *
+   * @param fit how the picture will be fitted, which decides on orientation and background
+   * @throws UnreadablePictureException if it is not a supported picture
+   */
+  public static DecodedPicture decode(byte[] file, Fit fit, HeaderCheck headerCheck)
+      throws UnreadablePictureException {
+    PictureFormat format = format(file);
+    try {
+      PictureLimits.checkStructure(format, file);
+      return decode(format, file, fit, headerCheck);
+    } catch (UnreadablePictureException | TrainyardException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      // ImageIO's decoders throw all kinds of exceptions for damaged files.
+      throw new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence(), e);
+    } catch (LinkageError e) {
+      throw new UnreadablePictureException(
+          "cannot be decoded, because this Java lacks a system library for " + format, e);
+    }
+  }
+
+  /** Returns the size of a picture after it is turned upright, without decoding it. */
+  public static Header readHeader(byte[] file) throws UnreadablePictureException {
+    PictureFormat format = format(file);
+    ImageReader reader = null;
+    try {
+      PictureLimits.checkStructure(format, file);
+      reader = format.reader();
+      reader.setInput(new PictureInput(format, file), true, true);
+      int height = reader.getHeight(0);
+      int width = reader.getWidth(0);
+      boolean sideways = ExifOrientation.isSideways(ExifOrientation.of(format, file));
+      return new Header(sideways ? width : height, sideways ? height : width);
+    } catch (IOException | RuntimeException | LinkageError e) {
+      throw new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence(), e);
+    } finally {
+      if (reader != null) {
+        reader.dispose();
+      }
+    }
+  }
+
+  /** Whether a file is neither a picture nor of another known format. */
+  public static boolean isUnknown(byte[] file) {
+    return PictureFormat.of(file).isEmpty() && ForeignFormat.of(file).isEmpty();
+  }
+
+  private static DecodedPicture decode(
+      PictureFormat format, byte[] file, Fit fit, HeaderCheck headerCheck)
+      throws IOException, UnreadablePictureException {
+    ImageReader reader = format.reader();
+    JpegDamage damage = new JpegDamage();
+    try (ImageInputStream in = new PictureInput(format, file)) {
+      reader.addIIOReadWarningListener(damage);
+      reader.setInput(in, true, true);
+      Header header = new Header(reader.getHeight(0), reader.getWidth(0));
+      PictureLimits.checkSize(format, file, header.columns(), header.rows());
+      headerCheck.check(header);
+      RgbPixels pixels = RgbPixels.of(read(reader, header, fit), fit == Fit.DRAWING);
+      damage.check();
+      return upright(pixels, header, fit == Fit.STRETCH ? 1 : ExifOrientation.of(format, file));
+    } finally {
+      reader.dispose();
+    }
+  }
+
+  private static PictureFormat format(byte[] file) throws UnreadablePictureException {
+    if (file.length == 0) {
+      throw new UnreadablePictureException(ImportNote.FAULT_EMPTY.sentence());
+    }
+    return PictureFormat.of(file)
+        .orElseThrow(
+            () ->
+                new UnreadablePictureException(
+                    ForeignFormat.of(file)
+                        .map(ForeignFormat::words)
+                        .orElseGet(ImportNote.FAULT_NO_PICTURE::sentence)));
+  }
+
+  private static BufferedImage read(ImageReader reader, Header header, Fit fit) throws IOException {
+    ImageReadParam param = reader.getDefaultReadParam();
+    int step =
+        fit == Fit.DRAWING
+            ? Math.max(header.rows(), header.columns()) / MAX_DRAWING_SIDE
+            : (int) Math.ceil(Math.sqrt((double) header.pixels() / MAX_DECODED_PIXELS));
+    if (step > 1) {
+      param.setSourceSubsampling(step, step, 0, 0);
+    }
+    return reader.read(0, param);
+  }
+
+  private static DecodedPicture upright(RgbPixels pixels, Header header, int orientation) {
+    boolean sideways = ExifOrientation.isSideways(orientation);
+    return new DecodedPicture(
+        ExifOrientation.upright(pixels, orientation),
+        sideways ? header.rows() : header.columns(),
+        sideways ? header.columns() : header.rows());
+  }
+}

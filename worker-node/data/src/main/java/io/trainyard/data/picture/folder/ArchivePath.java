@@ -1,0 +1,108 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.SystemFiles;
+import io.trainyard.data.staging.DatasetErrors;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The path of a file in an archive. Letters such as ü are composed, because macOS stores them as
+ * two characters and other systems as one.
+ *
+ * @param folders from the outermost one
+ */
+public record ArchivePath(List<String> folders, String file) {
+  /** Endings of pictures, with those that must be converted first. */
+  private static final Set<String> PICTURES =
+      Set.of(
+          "png", "jpg", "jpeg", "jpe", "jfif", "webp", "gif", "bmp", "dib", "tif", "tiff", "heic",
+          "heif", "avif", "jp2", "jxl");
+
+  private static final Set<String> TABLES = Set.of("csv", "tsv", "txt", "xlsx");
+
+  public ArchivePath {
+    folders = List.copyOf(folders);
+  }
+
+  /**
+   * Reads the name of an archive entry.
+   *
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the path leads out of
+   *     the archive
+   */
+  static ArchivePath parse(String entry) {
+    // Windows PowerShell separates folders by backslashes.
+    String path = Normalizer.normalize(entry.replace('\\', '/'), Normalizer.Form.NFC);
+    checkInside(path);
+    List<String> parts = new ArrayList<>();
+    Stream.of(path.split("/"))
+        .filter(part -> !part.isEmpty() && !part.equals("."))
+        .forEach(parts::add);
+    boolean folder = path.endsWith("/") || parts.isEmpty();
+    return folder
+        ? new ArchivePath(parts, "")
+        : new ArchivePath(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1));
+  }
+
+  private static void checkInside(String path) {
+    boolean outside =
+        path.startsWith("/")
+            || path.indexOf('\0') >= 0
+            || path.matches("(?s)[A-Za-z]:.*")
+            || List.of(path.split("/")).contains("..");
+    if (outside) {
+      throw DatasetErrors.invalidFile(
+          "The archive has an entry whose path leads out of it: \""
+              + Words.printable(path)
+              + "\".");
+    }
+  }
+
+  /** Whether the entry is a folder, or a file that a system added. */
+  boolean isIgnored() {
+    return file.isEmpty()
+        || SystemFiles.isSystemFile(file)
+        || folders.stream().anyMatch(SystemFiles::isSystemFile);
+  }
+
+  /** Whether the name is that of a picture, or has no ending. */
+  boolean isPicture() {
+    return !hasEnding() || PICTURES.contains(ending());
+  }
+
+  public boolean hasEnding() {
+    return !ending().isEmpty();
+  }
+
+  boolean isTable() {
+    return TABLES.contains(ending());
+  }
+
+  /** The name without the ending of a picture. */
+  String stem() {
+    return withoutEnding(file);
+  }
+
+  static String withoutEnding(String name) {
+    return PICTURES.contains(ending(name)) ? name.substring(0, name.lastIndexOf('.')) : name;
+  }
+
+  private String ending() {
+    return ending(file);
+  }
+
+  private static String ending(String name) {
+    int dot = name.lastIndexOf('.');
+    return dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public String toString() {
+    return Words.printable(folders.isEmpty() ? file : String.join("/", folders) + "/" + file);
+  }
+}

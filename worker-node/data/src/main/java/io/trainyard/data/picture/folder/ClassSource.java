@@ -1,0 +1,10 @@
+package io.trainyard.data.picture.folder;
+
+import java.util.Optional;
+
+/** Tells the classes of pictures that do not lie in a folder for each class. */
+interface ClassSource {
+  ClassSource NONE = picture -> Optional.empty();
+
+  Optional<String> classOf(ArchivePath picture);
+}

@@ -1,0 +1,59 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A folder that has pictures somewhere below it, and what it stands for. Not thread-safe. */
+final class FolderNode {
+  private final String name;
+  private final Map<String, FolderNode> folders = new TreeMap<>();
+  private @Nullable TargetSplit split;
+  private boolean isClass;
+
+  FolderNode(String name) {
+    this.name = name;
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** The folders directly in this one. */
+  Collection<FolderNode> folders() {
+    return folders.values();
+  }
+
+  Set<String> folderNames() {
+    return folders.keySet();
+  }
+
+  @Nullable FolderNode find(String folder) {
+    return folders.get(folder);
+  }
+
+  /** Adds a folder, unless it exists, and returns it. */
+  FolderNode add(String folder) {
+    return folders.computeIfAbsent(folder, FolderNode::new);
+  }
+
+  /** The split that the folder stands for; null if it stands for none. */
+  @Nullable TargetSplit split() {
+    return split;
+  }
+
+  void setSplit(TargetSplit split) {
+    this.split = split;
+  }
+
+  boolean isClass() {
+    return isClass;
+  }
+
+  void setClass() {
+    this.isClass = true;
+  }
+}

@@ -1,0 +1,153 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds out what the folders of an archive stand for. The folders below a wrapping one are the
+ * classes, or splits with the classes below them; what lies deeper belongs to the class above. A
+ * folder that is called train or test is a class if its neighbours are. Not thread-safe.
+ */
+final class PictureLayout {
+  private static final int MAX_FOLDERS = 100_000;
+
+  private final FolderNode root = new FolderNode("");
+  private final Set<String> knownClasses;
+  private int folders;
+  private boolean hasClasses;
+
+  /**
+   * @param knownClasses the classes of the training pictures, if these are the test pictures
+   */
+  PictureLayout(Collection<String> knownClasses) {
+    this.knownClasses = new HashSet<>(knownClasses);
+  }
+
+  void add(ArchivePath picture) {
+    FolderNode folder = root;
+    for (String name : picture.folders()) {
+      if (folder.find(name) == null && ++folders > MAX_FOLDERS) {
+        throw DatasetErrors.invalidFile(
+            "The archive has pictures in more than " + MAX_FOLDERS + " folders.");
+      }
+      folder = folder.add(name);
+    }
+  }
+
+  /** Called once, after all pictures were added. */
+  void interpret() {
+    FolderNode top = unwrap(root);
+    Map<FolderNode, TargetSplit> splits = splits(top);
+    splits.forEach(FolderNode::setSplit);
+    if (!splits.containsValue(TargetSplit.TRAINING)) {
+      markClasses(top.folders().stream().filter(folder -> !splits.containsKey(folder)).toList());
+    }
+    // The classes of the training pictures tell whether a single folder for testing is a class.
+    splits.keySet().stream()
+        .sorted(Comparator.comparing(splits::get))
+        .forEach(split -> markClasses(unwrap(split).folders()));
+  }
+
+  /** Descends while the only folder has folders itself. */
+  private FolderNode unwrap(FolderNode outer) {
+    FolderNode folder = outer;
+    while (folder.folders().size() == 1) {
+      FolderNode only = folder.folders().iterator().next();
+      if (only.folders().isEmpty() || knownClasses.contains(only.name())) {
+        break;
+      }
+      folder = only;
+    }
+    return folder;
+  }
+
+  /** Returns those folders that stand for splits. */
+  private Map<FolderNode, TargetSplit> splits(FolderNode top) {
+    Map<FolderNode, TargetSplit> named = new LinkedHashMap<>();
+    for (FolderNode folder : top.folders()) {
+      SplitName.of(folder.name()).ifPresent(split -> named.put(folder, split));
+    }
+    boolean several = new HashSet<>(named.values()).size() > 1;
+    if (several && (named.size() == top.folders().size() || haveCommonClasses(named.keySet()))) {
+      return named;
+    }
+    // The training pictures may lie beside a folder of test pictures: cat, dog, test/cat, test/dog.
+    named.values().removeIf(TargetSplit.TRAINING::equals);
+    named.keySet().removeIf(folder -> !hasClassesOf(top, folder));
+    return named;
+  }
+
+  private boolean haveCommonClasses(Collection<FolderNode> splits) {
+    Set<String> seen = new HashSet<>();
+    return splits.stream()
+        .flatMap(split -> unwrap(split).folderNames().stream())
+        .anyMatch(name -> !seen.add(name));
+  }
+
+  private static boolean hasClassesOf(FolderNode top, FolderNode split) {
+    Set<String> classes = new HashSet<>(top.folderNames());
+    classes.remove(split.name());
+    return !split.folders().isEmpty() && classes.containsAll(split.folderNames());
+  }
+
+  private void markClasses(Collection<FolderNode> classes) {
+    boolean single = classes.size() == 1;
+    if (single && !knownClasses.contains(classes.iterator().next().name())) {
+      return; // Pictures that all lie in one folder have no class.
+    }
+    if (classes.size() > ClassNumbering.MAX_CLASSES) {
+      throw DatasetErrors.invalidFile(
+              "The archive has %d folders, such as %s, but there can be at most %d classes."
+                  .formatted(
+                      classes.size(),
+                      Words.printable(classes.iterator().next().name()),
+                      ClassNumbering.MAX_CLASSES))
+          .withReason(ReasonCode.TOO_MANY_CLASSES, ClassNumbering.MAX_CLASSES);
+    }
+    classes.forEach(FolderNode::setClass);
+    classes.forEach(folder -> knownClasses.add(folder.name()));
+    hasClasses |= !classes.isEmpty();
+    if (!classes.isEmpty() && classes.stream().allMatch(PictureLayout::hasSplits)) {
+      classes.forEach(PictureLayout::markSplits);
+    }
+  }
+
+  /** Whether a class has folders for its splits, such as cat/train and cat/test. */
+  private static boolean hasSplits(FolderNode folder) {
+    return folder.folderNames().stream().map(SplitName::of).distinct().count() > 1
+        && folder.folderNames().stream().allMatch(name -> SplitName.of(name).isPresent());
+  }
+
+  private static void markSplits(FolderNode folder) {
+    folder.folders().forEach(inner -> SplitName.of(inner.name()).ifPresent(inner::setSplit));
+  }
+
+  /** Whether folders tell the classes of at least some pictures. */
+  boolean hasClasses() {
+    return hasClasses;
+  }
+
+  SplitAndClass find(ArchivePath picture) {
+    TargetSplit split = TargetSplit.TRAINING;
+    Optional<String> className = Optional.empty();
+    FolderNode folder = root;
+    for (String name : picture.folders()) {
+      folder = folder.add(name);
+      split = folder.split() == null ? split : folder.split();
+      if (folder.isClass() && ClassNumbering.isValidName(name)) {
+        className = Optional.of(name.strip());
+      }
+    }
+    return new SplitAndClass(split, className);
+  }
+}

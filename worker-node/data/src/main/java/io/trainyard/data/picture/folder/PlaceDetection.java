@@ -1,0 +1,145 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ArchiveContent;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+
+/** Finds out how an archive tells the splits and classes of its pictures. Used by one thread. */
+final class PlaceDetection {
+  private static final int MAX_TABLES = 5;
+  private static final int MAX_NAMES = 10_000;
+
+  private final UntrustedZipFile zip;
+  private final PictureLayout layout;
+  private final Set<String> namesWithoutClass = new HashSet<>();
+  private final FileNameClasses fileNames = new FileNameClasses();
+  private final List<ZipEntry> tables = new ArrayList<>();
+
+  private PlaceDetection(UntrustedZipFile zip, Collection<String> knownClasses) {
+    this.zip = zip;
+    this.layout = new PictureLayout(knownClasses);
+  }
+
+  /**
+   * Reads the names of all files and, if they do not tell the classes, the tables.
+   *
+   * @param folder for tables that are unpacked meanwhile
+   * @param knownClasses the classes of the training pictures, if these are the test pictures
+   */
+  static PicturePlaces find(UntrustedZipFile zip, Path folder, Collection<String> knownClasses)
+      throws IOException {
+    PlaceDetection detection = new PlaceDetection(zip, knownClasses);
+    detection.readLayout();
+    detection.readNames();
+    return detection.places(folder);
+  }
+
+  private void readLayout() throws IOException {
+    long[] pictures = {0};
+    LeftOutFiles others = new LeftOutFiles("file", "files");
+    LeftOutFiles archives = new LeftOutFiles("archive", "archives");
+    zip.forEach(
+        (path, entry) -> {
+          if (path.isPicture()) {
+            pictures[0]++;
+            layout.add(path);
+          } else {
+            others.add(path);
+            if (ArchiveContent.isArchive(path.file())) {
+              archives.add(path);
+            }
+          }
+        });
+    if (pictures[0] == 0) {
+      String name = zip.file().name();
+      throw DatasetErrors.invalidFile(
+              ArchiveContent.fault(name, others.count(), archives.count(), archives.first())
+                  .orElseGet(
+                      () ->
+                          name
+                              + " has no pictures. "
+                              + others.words().replace(" left out", "")
+                              + " Put JPEG, PNG or other pictures into one folder for each class;"
+                              + " unpack archives first."))
+          .withReason(withoutPictures(others.count(), archives.count()), name);
+    }
+    layout.interpret();
+  }
+
+  private static ReasonCode withoutPictures(long files, long archives) {
+    if (files == 0) {
+      return ReasonCode.FILE_EMPTY;
+    }
+    return files == archives ? ReasonCode.FILE_PACKED : ReasonCode.NO_PICTURES;
+  }
+
+  private void readNames() throws IOException {
+    zip.forEach(
+        (path, entry) -> {
+          if (path.isTable() && !path.file().toLowerCase(Locale.ROOT).contains("submission")) {
+            tables.add(entry);
+          }
+          SplitAndClass place = layout.find(path);
+          if (path.isPicture() && place.className().isEmpty()) {
+            if (namesWithoutClass.size() < MAX_NAMES) {
+              namesWithoutClass.add(path.stem());
+            }
+            if (place.split() == TargetSplit.TRAINING) {
+              fileNames.add(path);
+            }
+          }
+        });
+  }
+
+  private PicturePlaces places(Path folder) throws IOException {
+    if (namesWithoutClass.isEmpty()) {
+      return new PicturePlaces(layout, ClassSource.NONE, Optional.empty());
+    }
+    for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
+      Optional<LabelTable> table = readTable(entry, folder);
+      if (table.isPresent()) {
+        String note = ImportNote.CLASSES_FROM_TABLE.sentence(ArchivePath.parse(entry.getName()));
+        return new PicturePlaces(layout, table.get(), Optional.of(note));
+      }
+    }
+    if (layout.hasClasses()) {
+      return new PicturePlaces(layout, ClassSource.NONE, Optional.empty());
+    }
+    if (fileNames.areClasses()) {
+      String note = ImportNote.CLASSES_FROM_NAMES.sentence();
+      return new PicturePlaces(layout, fileNames, Optional.of(note));
+    }
+    throw DatasetErrors.invalidFile(
+            "No classes were found for the pictures in "
+                + zip.file().name()
+                + ": put them into one folder for each class, such as cat/1.jpg and dog/1.jpg. At"
+                + " least two classes are needed.")
+        .withReason(ReasonCode.PICTURES_WITHOUT_CLASSES, zip.file().name());
+  }
+
+  private Optional<LabelTable> readTable(ZipEntry entry, Path folder) throws IOException {
+    Path copy = Files.createTempFile(folder, "labels-", ".staged");
+    try (InputStream in = zip.open(entry)) {
+      Files.write(copy, in.readNBytes(UnpackedSizeLimit.MAX_FILE_BYTES));
+      String name = ArchivePath.parse(entry.getName()).file();
+      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass);
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Recognises folders that are named after a split, such as train, seg_train or train2017. */
+final class SplitName {
+  /** In this order: a folder such as train_val is for training. */
+  private static final Map<TargetSplit, Pattern> NAMES =
+      new TreeMap<>(
+          Map.of(
+              TargetSplit.TRAINING, word("train(ing|set)?"),
+              TargetSplit.VALIDATION, word("val(id|idation|set)?"),
+              TargetSplit.TEST, word("test(ing|set)?")));
+
+  private SplitName() {}
+
+  private static Pattern word(String word) {
+    return Pattern.compile("(.*[^a-z])?" + word + "([^a-z].*)?", Pattern.DOTALL);
+  }
+
+  static Optional<TargetSplit> of(String folder) {
+    String name = folder.toLowerCase(Locale.ROOT);
+    return NAMES.entrySet().stream()
+        .filter(entry -> entry.getValue().matcher(name).matches())
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Limits how much an archive may unpack to, as a multiple of its own size that no collection of PNG
+ * and JPEG files reaches. So a zip bomb costs no more than a large upload. Not thread-safe.
+ */
+final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
+  /** Limit for a single picture file. */
+  static final int MAX_FILE_BYTES = 32 << 20;
+
+  private static final long FREE_BYTES = 64L << 20;
+  private static final int BYTES_PER_BYTE = 20;
+  private static final long FREE_PIXELS = 1_000_000_000;
+  private static final int PIXELS_PER_BYTE = 500;
+
+  private final DatasetFile archive;
+  private long bytes;
+  private long pixels;
+
+  UnpackedSizeLimit(DatasetFile archive, long archiveBytes) {
+    this.archive = archive;
+    this.bytes = FREE_BYTES + BYTES_PER_BYTE * archiveBytes;
+    this.pixels = FREE_PIXELS + PIXELS_PER_BYTE * archiveBytes;
+  }
+
+  /**
+   * Unpacks an entry into an array of the size that the archive declares.
+   *
+   * @throws UnreadablePictureException if it has more than {@value #MAX_FILE_BYTES} bytes, or
+   *     another size than declared
+   */
+  byte[] unpack(InputStream entry, long declaredBytes)
+      throws IOException, UnreadablePictureException {
+    if (declaredBytes > MAX_FILE_BYTES) {
+      throw new UnreadablePictureException(
+          "is larger than " + (MAX_FILE_BYTES >> 20) + " MB unpacked");
+    }
+    bytes -= declaredBytes;
+    if (bytes < 0) {
+      throw bomb();
+    }
+    byte[] file = new byte[(int) Math.max(0, declaredBytes)];
+    if (entry.readNBytes(file, 0, file.length) < file.length || entry.read() >= 0) {
+      throw new UnreadablePictureException("has another size than the archive says");
+    }
+    return file;
+  }
+
+  @Override
+  public void check(PictureDecoder.Header header) {
+    pixels -= header.pixels();
+    if (pixels < 0) {
+      throw bomb();
+    }
+  }
+
+  private RuntimeException bomb() {
+    return DatasetErrors.invalidFile(
+        archive.name()
+            + " unpacks to far more data than pictures do: over "
+            + BYTES_PER_BYTE
+            + " times its size, or over "
+            + PIXELS_PER_BYTE
+            + " pixels per byte.");
+  }
+}

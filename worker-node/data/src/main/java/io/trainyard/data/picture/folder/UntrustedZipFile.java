@@ -1,0 +1,130 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.archive.ZipDirectorySize;
+import io.trainyard.data.picture.file.ForeignFormat;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/** An untrusted zip archive, opened only if its directory fits into memory. Not thread-safe. */
+final class UntrustedZipFile implements AutoCloseable {
+  static final int MAX_ENTRIES = 500_000;
+  private static final long MAX_DIRECTORY_BYTES = 32L << 20;
+  private static final int START_BYTES = 1000;
+
+  private final DatasetFile file;
+  private final ZipFile zip;
+
+  private UntrustedZipFile(DatasetFile file, ZipFile zip) {
+    this.file = file;
+    this.zip = zip;
+  }
+
+  static UntrustedZipFile open(DatasetFile file) throws IOException {
+    checkDirectory(file);
+    UntrustedZipFile archive = new UntrustedZipFile(file, openZip(file));
+    if (archive.zip.size() > MAX_ENTRIES) {
+      archive.close();
+      throw tooMany(file);
+    }
+    return archive;
+  }
+
+  private static ZipFile openZip(DatasetFile file) throws IOException {
+    try {
+      return new ZipFile(file.path().toFile());
+    } catch (ZipException | IllegalArgumentException e) {
+      // Windows Explorer writes names in this code page, which are no valid UTF-8.
+      return openZip(file, Charset.forName("IBM850"));
+    }
+  }
+
+  private static ZipFile openZip(DatasetFile file, Charset names) throws IOException {
+    try {
+      return new ZipFile(file.path().toFile(), names);
+    } catch (ZipException | IllegalArgumentException e) {
+      throw String.valueOf(e.getMessage()).contains("encrypted")
+          ? DatasetErrors.invalidFile(
+              file.name() + " is protected by a password: pack it again without one.", e)
+          : broken(file, e);
+    }
+  }
+
+  /** Receives the files of the archive one after the other. */
+  interface Visitor {
+    void visit(ArchivePath path, ZipEntry entry) throws IOException;
+  }
+
+  /** Visits all files except those that systems add. */
+  void forEach(Visitor visitor) throws IOException {
+    for (Iterator<? extends ZipEntry> all = zip.entries().asIterator(); all.hasNext(); ) {
+      ZipEntry entry = all.next();
+      ArchivePath path = ArchivePath.parse(entry.getName());
+      if (!path.isIgnored()) {
+        visitor.visit(path, entry);
+      }
+    }
+  }
+
+  /** Returns the unpacked bytes of a file. */
+  InputStream open(ZipEntry entry) throws IOException {
+    return zip.getInputStream(entry);
+  }
+
+  DatasetFile file() {
+    return file;
+  }
+
+  private static void checkDirectory(DatasetFile file) throws IOException {
+    OptionalLong directory = ZipDirectorySize.of(file.path());
+    if (directory.isEmpty()) {
+      throw isOther(file).orElseGet(() -> broken(file, null));
+    }
+    if (directory.getAsLong() > MAX_DIRECTORY_BYTES) {
+      throw tooMany(file);
+    }
+  }
+
+  /** Names files that are no zip archives, whatever they are called. */
+  private static Optional<TrainyardException> isOther(DatasetFile file) throws IOException {
+    try (InputStream in = Files.newInputStream(file.path())) {
+      return ForeignFormat.of(in.readNBytes(START_BYTES))
+          .filter(format -> format != ForeignFormat.ZIP)
+          .map(format -> DatasetErrors.invalidFile(file.name() + " " + format.words() + "."));
+    }
+  }
+
+  private static TrainyardException tooMany(DatasetFile file) {
+    return DatasetErrors.invalidFile(
+        String.format(
+            Locale.ROOT,
+            "%s has more than %,d entries, or its directory is larger than %d MB.",
+            file.name(),
+            MAX_ENTRIES,
+            MAX_DIRECTORY_BYTES >> 20));
+  }
+
+  private static TrainyardException broken(DatasetFile file, @Nullable Throwable cause) {
+    return DatasetErrors.invalidFile(
+            file.name() + " is not a complete zip archive: it is damaged or cut off.", cause)
+        .withReason(ReasonCode.FILE_DAMAGED, file.name());
+  }
+
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
+}

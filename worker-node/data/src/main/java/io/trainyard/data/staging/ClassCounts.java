@@ -1,0 +1,100 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The number of items of each class. Immutable. */
+public final class ClassCounts {
+  private static final int MAX_NAMED = 10;
+  private static final int MAX_IMBALANCE = 10;
+
+  private final List<String> names;
+  private final long[] training;
+  private final long[] test;
+
+  /** Takes the numbers of training and test items of each class, in the order of the names. */
+  public ClassCounts(List<String> names, long[] training, long[] test) {
+    this.names = List.copyOf(names);
+    this.training = training.clone();
+    this.test = test.clone();
+  }
+
+  public List<String> names() {
+    return names;
+  }
+
+  public List<ClassCount> counts() {
+    return IntStream.range(0, names.size())
+        .mapToObj(i -> new ClassCount(names.get(i), training[i], test[i]))
+        .toList();
+  }
+
+  /** Throws INVALID_DATASET if there are no training items or all of them have the same class. */
+  void checkTrainable() {
+    long seen = Arrays.stream(training).filter(count -> count > 0).count();
+    if (seen == 0) {
+      throw DatasetErrors.invalidFile("The dataset has no training items.");
+    }
+    if (seen == 1) {
+      throw DatasetErrors.invalidFile(
+              "All training items have the same class, "
+                  + trained().get(0)
+                  + ", so there is nothing to learn.")
+          .withReason(ReasonCode.ONE_CLASS, trained().get(0));
+    }
+  }
+
+  private List<String> trained() {
+    return IntStream.range(0, names.size())
+        .filter(i -> training[i] > 0)
+        .mapToObj(names::get)
+        .toList();
+  }
+
+  /** Returns warnings for classes that cannot be both learned and tested. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    List<String> untrained = new ArrayList<>(names);
+    untrained.removeAll(trained());
+    if (!untrained.isEmpty()) {
+      warnings.add(ImportNote.CLASSES_ONLY_TESTED.sentence(Words.some(untrained, MAX_NAMED)));
+    }
+    List<String> single =
+        IntStream.range(0, names.size())
+            .filter(i -> training[i] == 1 && test[i] == 0)
+            .mapToObj(names::get)
+            .toList();
+    if (!single.isEmpty()) {
+      ImportNote note =
+          single.size() == 1 ? ImportNote.CLASS_WITH_ONE_ITEM : ImportNote.CLASSES_WITH_ONE_ITEM;
+      warnings.add(note.sentence(Words.some(single, MAX_NAMED)));
+    }
+    imbalance().ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /** Returns a warning if some classes have far fewer items than the largest one. */
+  public Optional<String> imbalance() {
+    long largest = Arrays.stream(training).max().orElse(0);
+    int[] rare =
+        IntStream.range(0, names.size())
+            .filter(i -> training[i] > 0 && training[i] * MAX_IMBALANCE < largest)
+            .toArray();
+    if (rare.length == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        rare.length == 1
+            ? ImportNote.RARE_CLASS.sentence(
+                names.get(rare[0]), training[rare[0]], Arrays.stream(training).sum())
+            : ImportNote.RARE_CLASSES.sentence(
+                Words.some(Arrays.stream(rare).mapToObj(names::get).toList(), MAX_NAMED)));
+  }
+}

@@ -1,0 +1,77 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ReasonCode;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Numbers classes in the order in which they appear. Afterwards it sorts them, so that their final
+ * numbers do not depend on the order of the items: numbers by size, other names alphabetically. Not
+ * thread-safe.
+ */
+public final class ClassNumbering {
+  public static final int MAX_CLASSES = 1000;
+  private static final int MAX_NAME_LENGTH = 80;
+
+  private static final Comparator<String> BY_SIZE =
+      Comparator.<String, BigDecimal>comparing(BigDecimal::new)
+          .thenComparing(Comparator.naturalOrder());
+
+  private final Map<String, Integer> numbers = new LinkedHashMap<>();
+
+  /**
+   * Returns the number of a class in the order of appearance.
+   *
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if there are more than
+   *     {@value #MAX_CLASSES} classes
+   */
+  public int numberOf(String name) {
+    Integer known = numbers.get(name);
+    if (known != null) {
+      return known;
+    }
+    if (numbers.size() == MAX_CLASSES) {
+      throw DatasetErrors.invalidOption(
+              "label",
+              "There are more than "
+                  + MAX_CLASSES
+                  + " classes. Is this the right column for the classes?")
+          .withReason(ReasonCode.TOO_MANY_CLASSES, MAX_CLASSES);
+    }
+    numbers.put(name, numbers.size());
+    return numbers.size() - 1;
+  }
+
+  public static boolean isValidName(String name) {
+    return !name.isBlank()
+        && name.length() <= MAX_NAME_LENGTH
+        && name.codePoints().allMatch(Words::isPrintable);
+  }
+
+  /** Returns all class names in their final order. */
+  public List<String> sortedNames() {
+    List<String> names = new ArrayList<>(numbers.keySet());
+    boolean allNumbers = names.stream().allMatch(ClassNumbering::isNumber);
+    names.sort(allNumbers ? BY_SIZE : Comparator.naturalOrder());
+    return names;
+  }
+
+  /** For each number by appearance, the class's final number. */
+  int[] sortedPositions() {
+    List<String> ordered = sortedNames();
+    Map<String, Integer> positions = new LinkedHashMap<>();
+    IntStream.range(0, ordered.size())
+        .forEach(position -> positions.put(ordered.get(position), position));
+    return numbers.keySet().stream().mapToInt(positions::get).toArray();
+  }
+
+  private static boolean isNumber(String name) {
+    return name.length() <= 20 && name.matches("[+-]?\\d+(\\.\\d+)?");
+  }
+}

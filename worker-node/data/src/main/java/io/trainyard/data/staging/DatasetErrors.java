@@ -1,0 +1,73 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the INVALID_DATASET exceptions for files that are rejected as a whole. */
+public final class DatasetErrors {
+  private DatasetErrors() {}
+
+  /** The file is invalid; the sentence says why. */
+  public static TrainyardException invalidFile(String sentence) {
+    return invalidFile(sentence, null);
+  }
+
+  public static TrainyardException invalidFile(String sentence, @Nullable Throwable cause) {
+    return new TrainyardException(ErrorCode.INVALID_DATASET, sentence, cause);
+  }
+
+  /** An upload option does not fit the file. */
+  public static TrainyardException invalidOption(String field, String sentence) {
+    return new TrainyardException(
+        Problem.of(ErrorCode.INVALID_DATASET, sentence, field, null), null);
+  }
+
+  /**
+   * An upload option is needed.
+   *
+   * @param values the values of the option that fit the file
+   */
+  public static TrainyardException missingOption(
+      String field, String sentence, List<String> values) {
+    Problem problem = Problem.of(ErrorCode.INVALID_DATASET, sentence, field, null);
+    return new TrainyardException(values.isEmpty() ? problem : problem.withChoices(values), null);
+  }
+
+  /**
+   * Too many items are invalid; the message lists the first ones.
+   *
+   * @param remedy a sentence that says what to do
+   */
+  public static TrainyardException faultyItems(
+      long faults, long items, List<DatasetFault> first, String remedy) {
+    String named = first.stream().map(DatasetFault::words).collect(Collectors.joining("; "));
+    String more = first.size() == UploadPreview.FAULTS_SHOWN ? "; and more" : "";
+    TrainyardException refusal =
+        invalidFile(
+            "%d of %d items are faulty: %s%s. %s"
+                .formatted(faults, faults + items, named, more, remedy));
+    return withFaults(refusal, faults, faults + items, first);
+  }
+
+  /**
+   * Adds the number of invalid items and the first of them as a code.
+   *
+   * @param first the first invalid items; the exception stays as it is if there are none
+   */
+  public static TrainyardException withFaults(
+      TrainyardException refusal, long faults, long items, List<DatasetFault> first) {
+    if (first.isEmpty()) {
+      return refusal;
+    }
+    DatasetFault fault = first.get(0);
+    String place = fault.line() == null ? fault.file() : fault.file() + ":" + fault.line();
+    return refusal.withReason(ReasonCode.FAULTY_ITEMS, faults, items, place, fault.why());
+  }
+}

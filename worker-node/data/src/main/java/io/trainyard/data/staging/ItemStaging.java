@@ -1,0 +1,133 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Collects the items of an upload in a temporary file for each split. One thread writes. Closing it
+ * deletes the files.
+ */
+public final class ItemStaging implements AutoCloseable {
+  /** The split that an item is added to. */
+  public enum TargetSplit {
+    TRAINING,
+    VALIDATION,
+    TEST
+  }
+
+  private final Map<TargetSplit, StagedItemFile> files;
+  private final HoldOut holdOut;
+  private final ClassNumbering classes = new ClassNumbering();
+  private final long[] seen = new long[ClassNumbering.MAX_CLASSES];
+
+  private ItemStaging(Map<TargetSplit, StagedItemFile> files, HoldOut holdOut) {
+    this.files = files;
+    this.holdOut = holdOut;
+  }
+
+  /**
+   * Creates the files.
+   *
+   * @param folder where the files are created
+   * @param limits for each of the files
+   * @param holdOut which training items become test items
+   */
+  public static ItemStaging open(Path folder, StagingLimits limits, HoldOut holdOut)
+      throws IOException {
+    ItemStaging staging = new ItemStaging(new EnumMap<>(TargetSplit.class), holdOut);
+    try {
+      for (TargetSplit split : TargetSplit.values()) {
+        staging.files.put(split, new StagedItemFile(folder, limits));
+      }
+      return staging;
+    } catch (IOException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  public void add(TargetSplit split, String className, byte[] item) throws IOException {
+    int label = classes.numberOf(className);
+    boolean heldOut = split == TargetSplit.TRAINING && holdOut.isTest(label, seen[label]++);
+    file(heldOut ? TargetSplit.TEST : split).add(label, item);
+  }
+
+  public long items() {
+    return files.values().stream().mapToLong(StagedItemFile::items).sum();
+  }
+
+  private StagedItemFile file(TargetSplit split) {
+    return Objects.requireNonNull(files.get(split));
+  }
+
+  public ClassNumbering classes() {
+    return classes;
+  }
+
+  /** Returns the training items. No items can be added afterwards. */
+  public IndexedItems training(ItemShape shape, NumberFormat format) throws IOException {
+    return new StagedItemSource(trainingItems(shape.size() * format.bytes()), shape, format);
+  }
+
+  /** Returns the validation items, or empty if there are none. */
+  public Optional<IndexedItems> validation(ItemShape shape, NumberFormat format)
+      throws IOException {
+    return items(TargetSplit.VALIDATION, shape.size() * format.bytes())
+        .map(items -> new StagedItemSource(items, shape, format));
+  }
+
+  /** Returns the test items, or empty if there are none. */
+  public Optional<IndexedItems> test(ItemShape shape, NumberFormat format) throws IOException {
+    return testItems(shape.size() * format.bytes())
+        .map(items -> new StagedItemSource(items, shape, format));
+  }
+
+  /** Returns the training items as they were added. No items can be added afterwards. */
+  public StagedItems trainingItems(int itemBytes) throws IOException {
+    return file(TargetSplit.TRAINING).items(itemBytes, classes.sortedPositions());
+  }
+
+  /** Returns the test items as they were added, or empty if there are none. */
+  public Optional<StagedItems> testItems(int itemBytes) throws IOException {
+    return items(TargetSplit.TEST, itemBytes);
+  }
+
+  private Optional<StagedItems> items(TargetSplit split, int itemBytes) throws IOException {
+    return file(split).items() == 0
+        ? Optional.empty()
+        : Optional.of(file(split).items(itemBytes, classes.sortedPositions()));
+  }
+
+  /** Returns the number of items of each class, in the final order of the classes. */
+  public ClassCounts balance() {
+    int[] positions = classes.sortedPositions();
+    long[] training = file(TargetSplit.TRAINING).counts(positions);
+    long[] validation = file(TargetSplit.VALIDATION).counts(positions);
+    Arrays.setAll(training, i -> training[i] + validation[i]);
+    return new ClassCounts(
+        classes.sortedNames(), training, file(TargetSplit.TEST).counts(positions));
+  }
+
+  @Override
+  public void close() throws IOException {
+    IOException failure = null;
+    for (StagedItemFile file : files.values()) {
+      try {
+        file.close();
+      } catch (IOException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

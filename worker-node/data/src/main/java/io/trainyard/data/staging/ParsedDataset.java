@@ -1,0 +1,109 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.item.IndexedItems;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dataset that was read from an upload. Thread-safe; closing it deletes its files on disk.
+ *
+ * @param kind as in the manifest
+ * @param validation empty if some of the training items are to be held out for validation
+ * @param test empty if some of the training items are to be held out as a test set
+ * @param features one for each number of a table's items; empty for pictures
+ * @param rows the first rows of a table as text; empty for pictures
+ * @param faultCount number of invalid items, which were left out
+ * @param firstFaults the first invalid items
+ * @param warnings problems that do not prevent training, one sentence each
+ * @param preparation how an item is made from a row or a picture; null for IDX files
+ * @param tableColumns all columns of a table and what becomes of them; empty for pictures
+ */
+public record ParsedDataset(
+    String kind,
+    IndexedItems training,
+    Optional<IndexedItems> validation,
+    Optional<IndexedItems> test,
+    ClassCounts balance,
+    List<Feature> features,
+    List<ItemSample> rows,
+    long faultCount,
+    List<DatasetFault> firstFaults,
+    List<String> warnings,
+    @Nullable Preparation preparation,
+    List<ColumnPreview> tableColumns,
+    StagedFiles stagedFiles)
+    implements AutoCloseable {
+
+  /** The dataset's files on disk. */
+  public interface StagedFiles extends AutoCloseable {
+    @Override
+    void close() throws IOException;
+  }
+
+  public ParsedDataset {
+    features = List.copyOf(features);
+    rows = List.copyOf(rows);
+    firstFaults = List.copyOf(firstFaults);
+    warnings = List.copyOf(warnings);
+    tableColumns = List.copyOf(tableColumns);
+  }
+
+  /** Creates a dataset without a validation split. */
+  public ParsedDataset(
+      String kind,
+      IndexedItems training,
+      Optional<IndexedItems> test,
+      ClassCounts balance,
+      List<Feature> features,
+      List<ItemSample> rows,
+      long faultCount,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      @Nullable Preparation preparation,
+      List<ColumnPreview> tableColumns,
+      StagedFiles stagedFiles) {
+    this(
+        kind,
+        training,
+        Optional.empty(),
+        test,
+        balance,
+        features,
+        rows,
+        faultCount,
+        firstFaults,
+        warnings,
+        preparation,
+        tableColumns,
+        stagedFiles);
+  }
+
+  /** The names of the columns of {@link #rows()}. */
+  public List<String> columns() {
+    return preparation instanceof TablePreparation table
+        ? table.inputs().stream().map(InputColumn::name).toList()
+        : features.stream().map(Feature::name).toList();
+  }
+
+  public long items() {
+    return training.items() + validation.map(IndexedItems::items).orElse(0L) + testItems();
+  }
+
+  public long testItems() {
+    return test.map(IndexedItems::items).orElse(0L);
+  }
+
+  @Override
+  public void close() throws IOException {
+    stagedFiles.close();
+  }
+}

@@ -1,0 +1,87 @@
+package io.trainyard.data.staging;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A temporary file of items: first written item by item, then read in any order. Only the classes
+ * of the items are in memory, two bytes for each. One thread writes. Closing it deletes the file.
+ */
+final class StagedItemFile implements AutoCloseable {
+  private static final int BUFFER = 1 << 16;
+
+  private final Path file;
+  private final StagingLimits limits;
+  private final OutputStream out;
+  private final long[] counts = new long[ClassNumbering.MAX_CLASSES];
+  private @Nullable FileChannel reading;
+  private short[] labels = new short[1024];
+  private int items;
+  private long bytes;
+
+  StagedItemFile(Path folder, StagingLimits limits) throws IOException {
+    this.file = Files.createTempFile(folder, "items-", ".staged");
+    this.limits = limits;
+    this.out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER);
+  }
+
+  /**
+   * Adds an item.
+   *
+   * @param label the number of its class in the order of appearance
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file would exceed
+   *     its limit
+   */
+  void add(int label, byte[] item) throws IOException {
+    long before = bytes;
+    bytes += item.length;
+    limits.check(before, bytes);
+    out.write(item);
+    if (items == labels.length) {
+      labels = Arrays.copyOf(labels, Math.addExact(items, items / 2));
+    }
+    labels[items++] = (short) label;
+    counts[label]++;
+  }
+
+  long items() {
+    return items;
+  }
+
+  /** Returns the number of items of each class, in the final order of the classes. */
+  long[] counts(int[] positions) {
+    long[] ordered = new long[positions.length];
+    for (int i = 0; i < positions.length; i++) {
+      ordered[positions[i]] = counts[i];
+    }
+    return ordered;
+  }
+
+  /** Finishes writing and returns the items in the order in which they were added. */
+  StagedItems items(int itemBytes, int[] positions) throws IOException {
+    out.close();
+    if (reading == null) {
+      reading = FileChannel.open(file, StandardOpenOption.READ);
+    }
+    return new StagedItems(reading, itemBytes, Arrays.copyOf(labels, items), positions);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      out.close();
+      if (reading != null) {
+        reading.close();
+      }
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+}

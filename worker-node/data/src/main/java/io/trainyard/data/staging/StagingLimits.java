@@ -1,0 +1,21 @@
+package io.trainyard.data.staging;
+
+/**
+ * Limits the size of a file of staged items.
+ *
+ * @param maxBytes maximum size of the file
+ * @param diskSpaceCheck called every 64 MB; throws if the disk has no space left
+ */
+public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {
+  private static final long STEP = 64L << 20;
+
+  void check(long before, long after) {
+    if (after > maxBytes) {
+      throw DatasetErrors.invalidFile(
+          "The unpacked items exceed the limit of " + maxBytes + " bytes.");
+    }
+    if (before / STEP != after / STEP) {
+      diskSpaceCheck.run();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.TablePreparation;
+import java.util.List;
+
+/**
+ * Turns the values of a row into the numbers that the network receives. Imports and predictions
+ * share it, so that the same row gives the same numbers. Thread-safe.
+ */
+final class ItemEncoder {
+  private final List<InputColumn> inputs;
+  private final double[] fills;
+  private final int size;
+
+  ItemEncoder(TablePreparation preparation) {
+    this.inputs = preparation.inputs();
+    this.fills = inputs.stream().mapToDouble(ItemEncoder::fill).toArray();
+    this.size = preparation.itemSize();
+  }
+
+  private static double fill(InputColumn input) {
+    return input instanceof NumberInput number
+        ? number.fill()
+        : ((CategoryInput) input).values().indexOf(((CategoryInput) input).fill());
+  }
+
+  int inputs() {
+    return inputs.size();
+  }
+
+  /**
+   * Encodes a row.
+   *
+   * @param values for each input a number, the position of a category's value or a negative number
+   *     for another value; NaN for a gap
+   */
+  float[] encode(double[] values) {
+    float[] item = new float[size];
+    int at = 0;
+    for (int i = 0; i < values.length; i++) {
+      InputColumn input = inputs.get(i);
+      double value = Double.isNaN(values[i]) ? fills[i] : values[i];
+      if (input instanceof NumberInput number) {
+        // The mean is subtracted before the number loses precision.
+        item[at] = (float) ((value - number.mean()) / number.deviation());
+      } else if (value >= 0) {
+        item[at + (int) value] = 1;
+      }
+      at += input.size();
+    }
+    return item;
+  }
+}

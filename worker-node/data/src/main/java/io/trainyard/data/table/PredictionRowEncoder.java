@@ -1,0 +1,151 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.cell.CategoryCells;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns rows into the numbers that a network receives, exactly as the import did with the training
+ * data. Not thread-safe.
+ */
+public final class PredictionRowEncoder {
+  private final List<InputColumn> inputs;
+  private final List<String> names;
+  private final List<CellParser> parsers;
+  private final ItemEncoder encoder;
+  private final List<String> meanings;
+  private final PredictionRowNotes notes = new PredictionRowNotes();
+
+  /** Encodes rows whose cells are written like those of the training data. */
+  public PredictionRowEncoder(TablePreparation preparation) {
+    this(
+        preparation,
+        preparation.inputs().stream().map(InputColumn::name).toList(),
+        preparation.inputs().stream()
+            .map(PredictionRowEncoder::syntax)
+            .toArray(NumericColumnFormat[]::new),
+        List.of());
+  }
+
+  /**
+   * Encodes the rows of a file.
+   *
+   * @param names what the column of each input is called in the file
+   * @param syntaxes how each input is written in the file; null for words
+   * @param meanings what cells with two meanings were taken for, one sentence each
+   */
+  PredictionRowEncoder(
+      TablePreparation preparation,
+      List<String> names,
+      @Nullable NumericColumnFormat[] syntaxes,
+      List<String> meanings) {
+    this.meanings = meanings;
+    this.inputs = preparation.inputs();
+    this.names = names;
+    this.encoder = new ItemEncoder(preparation);
+    this.parsers =
+        IntStream.range(0, inputs.size())
+            .mapToObj(i -> parser(inputs.get(i), syntaxes[i]))
+            .toList();
+  }
+
+  static @Nullable NumericColumnFormat syntax(InputColumn input) {
+    return input instanceof NumberInput number ? number.syntax() : null;
+  }
+
+  private static CellParser parser(InputColumn input, @Nullable NumericColumnFormat syntax) {
+    if (input instanceof NumberInput && syntax != null) {
+      CellParser gaps = CellParser.of(NumericColumnFormat.DECIMAL_POINT);
+      return ImportCellReader.numberParser(syntax, input.gaps().stream().map(gaps::parse).toList());
+    }
+    return new CategoryCells(((CategoryInput) input).values());
+  }
+
+  /**
+   * Encodes a row.
+   *
+   * @param row cells by column name, in any order and letter case. Texts are parsed, numbers and
+   *     truth values are taken as they are. What is missing or null is filled; other columns are
+   *     ignored.
+   */
+  public float[] encode(Map<String, ? extends @Nullable Object> row) {
+    double[] values = new double[inputs.size()];
+    Map<String, Object> folded = null;
+    for (int i = 0; i < values.length; i++) {
+      String name = names.get(i);
+      Object cell = row.get(name);
+      if (cell == null && !row.containsKey(name)) {
+        folded = folded == null ? fold(row) : folded;
+        cell = folded.get(name.toLowerCase(Locale.ROOT));
+        if (cell == null && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
+          notes.addMissing(inputs.get(i));
+        }
+      }
+      values[i] = cell == null ? Double.NaN : value(i, cell);
+    }
+    return encoder.encode(values);
+  }
+
+  private static Map<String, Object> fold(Map<String, ? extends @Nullable Object> row) {
+    Map<String, Object> folded = new HashMap<>();
+    row.forEach((name, cell) -> folded.put(name.strip().toLowerCase(Locale.ROOT), cell));
+    return folded;
+  }
+
+  private double value(int input, Object cell) {
+    boolean number = inputs.get(input) instanceof NumberInput;
+    if (number && cell instanceof Number known) {
+      notes.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
+      return number((NumberInput) inputs.get(input), known.doubleValue());
+    }
+    if (number && cell instanceof Boolean truth) {
+      return truth ? 1 : 0;
+    }
+    String text =
+        cell instanceof Number known ? ValueText.of(known.doubleValue(), null) : cell.toString();
+    CellText parsed = CellText.of(text);
+    double value = parsers.get(input).parse(parsed);
+    if (number ? Double.isNaN(value) : value == CategoryCells.OTHER) {
+      notes.addUnknown(inputs.get(input), parsed);
+    } else if (inputs.get(input) instanceof NumberInput known) {
+      notes.checkPercentage(known, value, text);
+    }
+    return value;
+  }
+
+  /** A number can also be a gap such as -999, or a date such as 20260324. */
+  private static double number(NumberInput input, double value) {
+    if (!Double.isFinite(value) || input.gaps().contains(ValueText.of(value, null))) {
+      return Double.NaN;
+    }
+    boolean date =
+        switch (input.syntax()) {
+          case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
+          case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
+        };
+    double seconds =
+        date ? CellParser.of(input.syntax()).parse(ValueText.of(value, null)) : Double.NaN;
+    return Double.isNaN(seconds) ? value : seconds;
+  }
+
+  /**
+   * What people should know about the rows so far, one sentence each: dates with two meanings,
+   * missing columns, words that the training data did not have, and texts that should be numbers.
+   */
+  public List<String> notes() {
+    return Stream.concat(meanings.stream(), notes.sentences().stream()).toList();
+  }
+}

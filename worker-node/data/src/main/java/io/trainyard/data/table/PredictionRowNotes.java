@@ -1,0 +1,142 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.table.cell.CellKind;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects what is unusual about encoded rows. All cells of a column with the same fault are one
+ * sentence, which counts them and shows the first. Not thread-safe.
+ */
+final class PredictionRowNotes {
+  private static final int MAX_NOTES = 20;
+
+  /** So many missing columns have a sentence each. */
+  private static final int FEW_MISSING = 3;
+
+  private static final int MISSING_NAMED = 10;
+  private static final String PERCENT = "%";
+
+  private final Map<String, Cells> missing = new LinkedHashMap<>();
+  private final Map<String, Cells> unknown = new LinkedHashMap<>();
+  private final Map<String, Cells> shares = new LinkedHashMap<>();
+
+  /** The cells of one column with the same fault. */
+  private static final class Cells {
+    private final InputColumn input;
+    private final String first;
+    private long count;
+
+    private Cells(InputColumn input, String first) {
+      this.input = input;
+      this.first = first;
+    }
+  }
+
+  void addMissing(InputColumn input) {
+    add(missing, input, "");
+  }
+
+  /** Adds a note unless the text says that the value is missing. */
+  void addUnknown(InputColumn input, CharSequence text) {
+    CellKind kind = CellKind.of(text);
+    if (kind != CellKind.EMPTY && kind != CellKind.GAP) {
+      add(unknown, input, text);
+    }
+  }
+
+  /** Notes a value such as 0.1 in a column of percentages, because it can also mean 10 %. */
+  void checkPercentage(NumberInput input, double value, String text) {
+    boolean share = Math.abs(value) <= 1 && value != 0;
+    if (share && input.example().contains(PERCENT) && !text.contains(PERCENT)) {
+      add(shares, input, text);
+    }
+  }
+
+  private static void add(Map<String, Cells> notes, InputColumn input, CharSequence text) {
+    notes.computeIfAbsent(input.name(), name -> new Cells(input, Words.printable(text.toString())))
+        .count++;
+  }
+
+  List<String> sentences() {
+    List<String> sentences = new ArrayList<>();
+    if (missing.size() > FEW_MISSING) {
+      sentences.add(
+          "There are no columns %s; typical values are used instead."
+              .formatted(Words.some(List.copyOf(missing.keySet()), MISSING_NAMED)));
+    } else {
+      missing.values().forEach(cells -> sentences.add(missing(cells) + rows(cells)));
+    }
+    unknown.values().forEach(cells -> sentences.add(unknown(cells)));
+    shares.values().forEach(cells -> sentences.add(share(cells) + rows(cells)));
+    int more = sentences.size() - MAX_NOTES;
+    if (more <= 1) {
+      return sentences;
+    }
+    List<String> first = new ArrayList<>(sentences.subList(0, MAX_NOTES));
+    first.add(more + " more columns have such cells.");
+    return first;
+  }
+
+  private static String rows(Cells cells) {
+    return cells.count > 1 ? " (" + cells.count + " rows)." : ".";
+  }
+
+  private static String missing(Cells cells) {
+    return "There is no column %s; %s is used instead"
+        .formatted(cells.input.name(), fill(cells.input));
+  }
+
+  private static String share(Cells cells) {
+    return "Column %s was learned in percent, so 0.1 without a percent sign means 0.1 %%, not 10 %%"
+        .formatted(cells.input.name());
+  }
+
+  private static String unknown(Cells cells) {
+    String name = cells.input.name();
+    if (cells.input instanceof NumberInput number) {
+      NumericColumnFormat syntax = number.syntax();
+      return cells.count == 1
+          ? "Column %s has \"%s\" instead of %s; %s is used instead."
+              .formatted(name, cells.first, one(syntax), fill(number))
+          : "Column %s has %d cells that are %s, such as \"%s\"; %s is used instead."
+              .formatted(name, cells.count, none(syntax), cells.first, fill(number));
+    }
+    return cells.count == 1
+        ? "Column %s has \"%s\", which the training data did not have.".formatted(name, cells.first)
+        : "Column %s has %d cells with words that the training data did not have, such as \"%s\"."
+            .formatted(name, cells.count, cells.first);
+  }
+
+  private static String one(NumericColumnFormat syntax) {
+    return switch (syntax) {
+      case DECIMAL_POINT, DECIMAL_COMMA -> "a number";
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> "a date";
+      case TIME -> "a time";
+      case YES_NO -> "yes or no";
+    };
+  }
+
+  private static String none(NumericColumnFormat syntax) {
+    return switch (syntax) {
+      case DECIMAL_POINT, DECIMAL_COMMA -> "no numbers";
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> "no dates";
+      case TIME -> "no times";
+      case YES_NO -> "neither yes nor no";
+    };
+  }
+
+  private static String fill(InputColumn input) {
+    return input instanceof NumberInput number
+        ? ValueText.of(number.fill(), number.syntax())
+        : ((CategoryInput) input).fill();
+  }
+}

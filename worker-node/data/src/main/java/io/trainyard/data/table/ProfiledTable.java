@@ -1,0 +1,170 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnProfile;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.DataRows.RaggedRows;
+import io.trainyard.data.table.file.LayoutDetection;
+import io.trainyard.data.table.file.Row;
+import io.trainyard.data.table.file.SkippedRows;
+import io.trainyard.data.table.file.TableLayout;
+import io.trainyard.data.table.file.TableText;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table file after each of its cells was seen once.
+ *
+ * @param skipped which rows are no data
+ * @param notes number of lines with text that do not belong to the table
+ */
+record ProfiledTable(
+    TableText text,
+    TableLayout layout,
+    List<ColumnProfile> profiles,
+    SkippedRows skipped,
+    int notes)
+    implements Closeable {
+
+  /**
+   * Opens a file and reads it once.
+   *
+   * @param folder for the text of compressed files and spreadsheets
+   * @param delimiter the character between the cells; null to detect it
+   * @param header whether the first row has the names of the columns; null to detect it
+   */
+  static ProfiledTable open(
+      DatasetFile file, Path folder, @Nullable String delimiter, @Nullable Boolean header)
+      throws IOException {
+    TableText text = TableText.open(file, folder);
+    try {
+      TableLayout layout = LayoutDetection.detect(text, delimiter, header);
+      LongAdder ragged = new LongAdder();
+      ProfiledTable table =
+          profile(
+              text,
+              layout,
+              (line, cells) -> ragged.increment(),
+              SkippedRows.TOTALS_AND_SINGLE_VALUES);
+      table.refuseLetter(ragged.sum());
+      return table;
+    } catch (IOException | RuntimeException e) {
+      text.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Commas also split the sentences of a letter.
+   *
+   * @param ragged number of rows with another number of cells
+   */
+  private void refuseLetter(long ragged) {
+    if (layout.numeric().isEmpty() && notes + ragged >= profiles.get(0).cells()) {
+      throw DatasetErrors.invalidFile(
+              text.name()
+                  + " looks like a letter or another text, not a table. Save the table as CSV or as"
+                  + " an .xlsx workbook.")
+          .withReason(ReasonCode.NO_TABLE, text.name(), "a letter or another text");
+    }
+  }
+
+  /**
+   * Returns the number, from 1, of an empty column without a name that has several columns on both
+   * sides, as between two tables; 0 if there is none.
+   */
+  int emptyColumnBetweenOthers() {
+    int[] used = IntStream.range(0, profiles.size()).filter(column -> !isBlank(column)).toArray();
+    for (int i = 2; layout.header() && i < used.length - 1; i++) {
+      if (used[i] > used[i - 1] + 1) {
+        return used[i];
+      }
+    }
+    return 0;
+  }
+
+  private boolean isBlank(int column) {
+    ColumnProfile profile = profiles.get(column);
+    return layout.unnamed().get(column) && profile.gaps() == profile.cells();
+  }
+
+  /** Finds out the layout of a table. */
+  @FunctionalInterface
+  interface LayoutSource {
+    TableLayout of(TableText text) throws IOException;
+  }
+
+  /**
+   * Opens a file whose rows all need an answer.
+   *
+   * @param skipped which rows are no data
+   */
+  static ProfiledTable openForPrediction(
+      DatasetFile file, Path folder, LayoutSource source, SkippedRows skipped) throws IOException {
+    TableText text = TableText.open(file, folder);
+    try {
+      TableLayout layout = source.of(text);
+      RaggedRows refused =
+          (line, cells) -> {
+            throw DatasetErrors.invalidFile(
+                "%s line %d has %d cells instead of %d."
+                    .formatted(file.name(), line, cells, layout.width()));
+          };
+      return profile(text, layout, refused, skipped);
+    } catch (IOException | RuntimeException e) {
+      text.close();
+      throw e;
+    }
+  }
+
+  private static ProfiledTable profile(
+      TableText text, TableLayout layout, RaggedRows ragged, SkippedRows skipped)
+      throws IOException {
+    List<ColumnProfile> profiles = ColumnDetection.profiles(layout.width());
+    boolean empty = true;
+    try (DataRows rows = DataRows.open(text, layout, ragged, skipped)) {
+      Row row = new Row();
+      while (rows.read(row)) {
+        empty = false;
+        for (int column = 0; column < profiles.size(); column++) {
+          profiles.get(column).add(row.cell(column));
+        }
+      }
+      if (empty) {
+        throw DatasetErrors.invalidFile(
+                text.name() + (layout.header() ? " has a header but no rows." : " has no rows."))
+            .withReason(ReasonCode.NO_ROWS, text.name());
+      }
+      profiles.forEach(ColumnProfile::finish);
+      return new ProfiledTable(text, layout, profiles, skipped, layout.notes() + rows.notes());
+    }
+  }
+
+  /** Reads all rows again, in the same order. */
+  DataRows rows(RaggedRows ragged) throws IOException {
+    return DataRows.open(text, layout, ragged, skipped);
+  }
+
+  /** The number of lines with text below the header that were skipped. */
+  int skippedBelowHeader() {
+    return notes - layout.notes();
+  }
+
+  /** The character between the cells of the file; null for a workbook, which has none. */
+  @Nullable String delimiter() {
+    return text.delimiter() == null ? layout.delimiter() : null;
+  }
+
+  @Override
+  public void close() throws IOException {
+    text.close();
+  }
+}

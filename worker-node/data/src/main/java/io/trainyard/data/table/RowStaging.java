@@ -1,0 +1,97 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Stages the rows of a table, each as one double for every input. Rows without a class are left out
+ * and counted. Not thread-safe.
+ */
+final class RowStaging {
+  private static final int SAMPLES = 20;
+  private static final int SAMPLE_CELLS = 20_000;
+
+  private final TableClasses classes;
+  private final ItemStaging staging;
+  private final DatasetFaults faults;
+  private final List<ItemSample> samples = new ArrayList<>();
+  private long withoutClass;
+
+  RowStaging(TableClasses classes, ItemStaging staging, DatasetFaults faults) {
+    this.classes = classes;
+    this.staging = staging;
+    this.faults = faults;
+  }
+
+  /** The first rows with their cells as text, one for each input. */
+  List<ItemSample> samples() {
+    return samples;
+  }
+
+  long withoutClass() {
+    return withoutClass;
+  }
+
+  /**
+   * Stages all rows of a table.
+   *
+   * @param classColumn position of the column with the classes
+   */
+  void addAll(ProfiledTable table, ImportCellReader inputs, int classColumn, TargetSplit split)
+      throws IOException {
+    String file = table.text().name();
+    String className = table.layout().names().get(classColumn);
+    int width = table.layout().width();
+    DataRows.RaggedRows ragged =
+        (line, cells) ->
+            faults.add(
+                DatasetFault.ofLine(
+                    file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
+    ByteBuffer item = ByteBuffer.allocate(inputs.size() * Double.BYTES);
+    try (DataRows rows = table.rows(ragged)) {
+      Row row = new Row();
+      while (rows.read(row)) {
+        String name = classes.name(row.cell(classColumn));
+        if (name == null) {
+          withoutClass++;
+        } else if (ClassNumbering.isValidName(name)) {
+          inputs.read(row, item.clear());
+          staging.add(split, name, item.array());
+          addSample(row, inputs, name);
+        } else {
+          faults.add(
+              DatasetFault.ofLine(
+                  file, row.line(), className, ImportNote.FAULT_CLASS_NAME.sentence()));
+        }
+      }
+    }
+  }
+
+  private void addSample(Row row, ImportCellReader inputs, String className) {
+    if (samples.size() < SAMPLES && samples.size() * inputs.size() < SAMPLE_CELLS) {
+      samples.add(
+          ItemSample.row(
+              className,
+              IntStream.range(0, inputs.size())
+                  .mapToObj(input -> Words.printable(cell(row, inputs.position(input))))
+                  .toList()));
+    }
+  }
+
+  private static String cell(Row row, int column) {
+    return row.cell(column).toString();
+  }
+}

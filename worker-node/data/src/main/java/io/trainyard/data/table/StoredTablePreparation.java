@@ -1,0 +1,46 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out how the rows of a stored dataset were prepared. */
+public final class StoredTablePreparation {
+  private StoredTablePreparation() {}
+
+  /**
+   * Returns the preparation of a table; empty for pictures. Manifests of earlier versions have only
+   * features, all of them numbers with a decimal point.
+   */
+  public static Optional<TablePreparation> of(DatasetManifest manifest) {
+    if (manifest.preparation() instanceof TablePreparation preparation) {
+      return Optional.of(preparation);
+    }
+    List<Feature> features = manifest.features();
+    return features == null ? Optional.empty() : Optional.of(ofFeatures(features));
+  }
+
+  private static TablePreparation ofFeatures(List<Feature> features) {
+    List<InputColumn> inputs =
+        features.stream().<InputColumn>map(StoredTablePreparation::toInput).toList();
+    List<String> names = features.stream().map(Feature::name).toList();
+    boolean header = !names.stream().allMatch(name -> name.matches("\\d+"));
+    return new TablePreparation(inputs, names, header, null);
+  }
+
+  private static InputColumn.NumberInput toInput(Feature feature) {
+    return new InputColumn.NumberInput(
+        feature.name(),
+        NumericColumnFormat.DECIMAL_POINT,
+        feature.mean(),
+        feature.mean(),
+        feature.deviation(),
+        List.of(),
+        ValueText.of(feature.mean(), NumericColumnFormat.DECIMAL_POINT));
+  }
+}

@@ -1,0 +1,176 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnPreviews;
+import io.trainyard.data.table.column.TableColumn;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Reads any table file as a dataset: one item for each row that has a class. The file is read
+ * twice, first to understand the columns and then to store the rows. Holds one row in memory,
+ * whatever the table's size. Blocking; not thread-safe.
+ */
+public final class TableDatasetReader {
+  private static final String ONE_COLUMN =
+      " has only one column, but a table needs at least one to learn from and one with the classes."
+          + " Is the delimiter right?";
+
+  private final UploadOptions options;
+  private final Path folder;
+  private final ItemStaging staging;
+  private final DatasetFaults faults = new DatasetFaults();
+
+  private TableDatasetReader(UploadOptions options, Path folder, ItemStaging staging) {
+    this.options = options;
+    this.folder = folder;
+    this.staging = staging;
+  }
+
+  /**
+   * Reads a table.
+   *
+   * @param test a table with test rows, whose columns are found by name
+   * @param options what a person decided; the rest is found out from the table
+   * @param folder where the items are staged until the returned dataset is closed
+   * @param holdOut which rows become test items if there is no test table
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the table is rejected
+   *     as a whole
+   */
+  public static ParsedDataset read(
+      DatasetFile table,
+      Optional<DatasetFile> test,
+      UploadOptions options,
+      Path folder,
+      StagingLimits limits,
+      HoldOut holdOut)
+      throws IOException {
+    ItemStaging staging =
+        ItemStaging.open(folder, limits, test.isPresent() ? HoldOut.NONE : holdOut);
+    try {
+      return new TableDatasetReader(options, folder, staging).read(table, test);
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  private ParsedDataset read(DatasetFile file, Optional<DatasetFile> test) throws IOException {
+    try (ProfiledTable table =
+        ProfiledTable.open(file, folder, options.delimiter(), options.header())) {
+      if (table.layout().width() < 2) {
+        throw DatasetErrors.invalidOption("delimiter", file.name() + ONE_COLUMN)
+            .withReason(ReasonCode.ONE_COLUMN, file.name());
+      }
+      List<TableColumn> columns =
+          ColumnDetection.understand(table.layout(), table.profiles(), options);
+      List<TableColumn> inputs = columns.stream().filter(TableColumn::isInput).toList();
+      TableColumn classes = classColumn(columns);
+      RowStaging rows = new RowStaging(new TableClasses(classes.words()), staging, faults);
+      rows.addAll(table, ImportCellReader.of(inputs), classes.index(), TargetSplit.TRAINING);
+      if (test.isPresent()) {
+        try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
+          List<TableColumn> needed = new ArrayList<>(inputs);
+          needed.add(classes);
+          int[] found = find(table, needed, other);
+          ImportCellReader cells =
+              ImportCellReader.in(other, inputs, Arrays.copyOf(found, inputs.size()));
+          rows.addAll(other, cells, found[inputs.size()], TargetSplit.TEST);
+        }
+      }
+      List<String> warnings = TableWarnings.of(table, columns, options, rows.withoutClass());
+      return toDataset(table, columns, rows.samples(), warnings);
+    }
+  }
+
+  private static TableColumn classColumn(List<TableColumn> columns) {
+    return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
+  }
+
+  /** Finds the columns of a table in another one: by name or, without a header, by position. */
+  private static int[] find(ProfiledTable table, List<TableColumn> columns, ProfiledTable other) {
+    if (!other.layout().header() && other.layout().width() == table.layout().width()) {
+      return columns.stream().mapToInt(TableColumn::index).toArray();
+    }
+    int[] found = other.layout().find(columns.stream().map(TableColumn::name).toList());
+    List<String> missing =
+        IntStream.range(0, found.length)
+            .filter(i -> found[i] < 0)
+            .mapToObj(i -> columns.get(i).name())
+            .toList();
+    if (!missing.isEmpty()) {
+      throw DatasetErrors.invalidFile(
+              "%s lacks columns that %s has: %s."
+                  .formatted(other.text().name(), table.text().name(), String.join(", ", missing)))
+          .withReason(ReasonCode.COLUMNS_MISSING, other.text().name(), String.join(", ", missing));
+    }
+    return found;
+  }
+
+  private ParsedDataset toDataset(
+      ProfiledTable table,
+      List<TableColumn> columns,
+      List<ItemSample> samples,
+      List<String> warnings)
+      throws IOException {
+    List<String> all = new ArrayList<>(warnings);
+    all.addAll(DatasetCheck.check(staging, faults));
+    List<TableColumn> inputs = columns.stream().filter(TableColumn::isInput).toList();
+    int rowBytes = inputs.size() * Double.BYTES;
+    StagedItems training = staging.trainingItems(rowBytes);
+    Optional<StagedItems> test = staging.testItems(rowBytes);
+    TablePreparation preparation =
+        new TablePreparation(
+            TrainingStatistics.inputs(training, test.isPresent(), inputs, example(samples)),
+            table.layout().names(),
+            table.layout().header(),
+            classColumn(columns).name(),
+            table.delimiter());
+    CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
+    return new ParsedDataset(
+        DatasetManifest.TABULAR_CLASSIFICATION,
+        new TableItemSource(training, trained),
+        test.map(items -> new TableItemSource(items, trained)),
+        staging.balance(),
+        preparation.features(),
+        samples,
+        faults.count(),
+        faults.first(),
+        all,
+        preparation,
+        columns.stream().map(ColumnPreviews::of).toList(),
+        staging::close);
+  }
+
+  /** The cells of the first row that has the fewest gaps. */
+  private static List<String> example(List<ItemSample> samples) {
+    return samples.stream()
+        .map(ItemSample::values)
+        .filter(values -> values != null)
+        .min(Comparator.comparingInt(values -> Collections.frequency(values, "")))
+        .orElseThrow();
+  }
+}

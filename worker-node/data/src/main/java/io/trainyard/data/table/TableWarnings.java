@@ -1,0 +1,74 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnWarnings;
+import io.trainyard.data.table.column.TableColumn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What people should know about the way a table was read. */
+final class TableWarnings {
+  private static final int COLUMNS_NAMED = 10;
+
+  private TableWarnings() {}
+
+  /** Returns one sentence for each decision that may surprise. */
+  static List<String> of(
+      ProfiledTable table, List<TableColumn> columns, UploadOptions options, long withoutClass) {
+    List<String> warnings = new ArrayList<>(table.text().warnings());
+    warnings.addAll(skippedLines(table.notes()));
+    int gap = table.emptyColumnBetweenOthers();
+    if (gap > 0) {
+      warnings.add(ImportNote.EMPTY_COLUMN.sentence(gap));
+    }
+    if (withoutClass > 0) {
+      warnings.add(
+          withoutClass == 1
+              ? ImportNote.ROW_WITHOUT_CLASS.sentence()
+              : ImportNote.ROWS_WITHOUT_CLASS.sentence(withoutClass));
+    }
+    addLeftOut(columns, warnings);
+    boolean decimalsClear =
+        ColumnDetection.areDecimalsClear(table.layout(), table.profiles(), options);
+    columns.stream()
+        .flatMap(column -> ColumnWarnings.of(column, decimalsClear).stream())
+        .limit(COLUMNS_NAMED)
+        .forEach(warnings::add);
+    return warnings;
+  }
+
+  /** Says how many lines were skipped; empty for none. */
+  static List<String> skippedLines(int lines) {
+    return switch (lines) {
+      case 0 -> List.of();
+      case 1 -> List.of(ImportNote.LINE_SKIPPED.sentence());
+      default -> List.of(ImportNote.LINES_SKIPPED.sentence(lines));
+    };
+  }
+
+  private static void addLeftOut(List<TableColumn> columns, List<String> warnings) {
+    List<TableColumn> leftOut =
+        columns.stream()
+            .filter(column -> column.use() == ColumnUse.LEFT_OUT && column.reason() != null)
+            .toList();
+    if (leftOut.isEmpty()) {
+      return;
+    }
+    List<String> named =
+        leftOut.stream()
+            .map(column -> column.name() + " (" + clause(String.valueOf(column.reason())) + ")")
+            .toList();
+    warnings.add(ImportNote.COLUMNS_LEFT_OUT.sentence(Words.some(named, COLUMNS_NAMED)));
+  }
+
+  /** Turns a reason, which is a sentence, into a part of another one. */
+  private static String clause(String reason) {
+    return reason.substring(0, 1).toLowerCase(Locale.ROOT)
+        + reason.substring(1, reason.length() - 1);
+  }
+}

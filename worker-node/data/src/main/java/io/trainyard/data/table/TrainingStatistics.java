@@ -1,0 +1,151 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.TableColumn;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Describes each input by the rows of the training split only, so that nothing about validation and
+ * test items is known in advance. Takes one pass, with Welford's algorithm for the deviation
+ * (Technometrics 4(3), 1962).
+ */
+final class TrainingStatistics {
+  /** More values of a category count as one other value. */
+  private static final int MAX_CATEGORY_VALUES = 100;
+
+  /** The numbers of all columns together that are kept to find the medians. */
+  private static final int SAMPLED_NUMBERS = 1_000_000;
+
+  private final List<TableColumn> columns;
+  private final double[] means;
+  private final double[] squares;
+  private final long[] counts;
+  private final long[][] wordCounts;
+  private final double[][] samples;
+  private final long sampleStep;
+  private long rows;
+
+  private TrainingStatistics(List<TableColumn> columns, long trainingRows) {
+    int size = columns.size();
+    int sampled = (int) Math.max(1, Math.min(trainingRows, SAMPLED_NUMBERS / size));
+    this.columns = columns;
+    this.means = new double[size];
+    this.squares = new double[size];
+    this.counts = new long[size];
+    this.wordCounts = new long[size][];
+    this.samples = new double[size][];
+    this.sampleStep = Math.max(1, (trainingRows + sampled - 1) / sampled);
+    for (int i = 0; i < size; i++) {
+      if (columns.get(i).syntax() == null) {
+        wordCounts[i] = new long[columns.get(i).words().names().size()];
+      } else {
+        samples[i] = new double[sampled];
+      }
+    }
+  }
+
+  /**
+   * Computes the inputs of a table.
+   *
+   * @param withTest whether there is a test set, so that none is held out
+   * @param examples the cells of a row as text
+   */
+  static List<InputColumn> inputs(
+      StagedItems items, boolean withTest, List<TableColumn> columns, List<String> examples)
+      throws IOException {
+    SplitAssignment splits =
+        withTest
+            ? SplitAssignment.withValidation(items.items())
+            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
+    TrainingStatistics statistics = new TrainingStatistics(columns, splits.size(Split.TRAINING));
+    ByteBuffer row = ByteBuffer.allocate(columns.size() * Double.BYTES);
+    for (long index = 0; index < items.items(); index++) {
+      if (splits.splitOf(index) == Split.TRAINING) {
+        items.read(index, row.clear());
+        statistics.add(row.flip());
+      }
+    }
+    return IntStream.range(0, columns.size())
+        .mapToObj(i -> statistics.input(i, examples.get(i)))
+        .toList();
+  }
+
+  private void add(ByteBuffer row) {
+    boolean sampled = rows % sampleStep == 0;
+    int place = (int) (rows / sampleStep);
+    for (int i = 0; i < means.length; i++) {
+      double value = row.getDouble();
+      if (wordCounts[i] != null) {
+        if (value >= 0) {
+          wordCounts[i][(int) value]++;
+        }
+        continue;
+      }
+      if (sampled) {
+        samples[i][place] = value;
+      }
+      if (!Double.isNaN(value)) {
+        counts[i]++;
+        double off = value - means[i];
+        means[i] += off / counts[i];
+        squares[i] += off * (value - means[i]);
+      }
+    }
+    rows++;
+  }
+
+  private InputColumn input(int i, String example) {
+    TableColumn column = columns.get(i);
+    NumericColumnFormat syntax = column.syntax();
+    if (syntax == null) {
+      List<String> values = frequentWords(column.words().names(), wordCounts[i]);
+      return new CategoryInput(column.name(), values, values.get(0), List.of(), example);
+    }
+    double deviation = counts[i] == 0 ? 0 : Math.sqrt(squares[i] / counts[i]);
+    return new NumberInput(
+        column.name(),
+        syntax,
+        median(i),
+        means[i],
+        deviation > 0 ? deviation : 1,
+        column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
+        example);
+  }
+
+  private static List<String> frequentWords(List<String> words, long[] counts) {
+    List<String> known = new ArrayList<>();
+    IntStream.range(0, counts.length)
+        .filter(word -> counts[word] > 0)
+        .boxed()
+        .sorted(Comparator.comparingLong(word -> -counts[word]))
+        .limit(MAX_CATEGORY_VALUES)
+        .forEach(word -> known.add(words.get(word)));
+    return known.isEmpty() ? words.subList(0, 1) : known;
+  }
+
+  private double median(int i) {
+    int taken = (int) Math.min(samples[i].length, (rows + sampleStep - 1) / sampleStep);
+    double[] sorted =
+        Arrays.stream(samples[i], 0, taken)
+            .filter(value -> !Double.isNaN(value))
+            .sorted()
+            .toArray();
+    int middle = sorted.length / 2;
+    return sorted.length == 0
+        ? means[i]
+        : sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+  }
+}

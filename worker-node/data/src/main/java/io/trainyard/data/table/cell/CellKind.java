@@ -1,0 +1,34 @@
+package io.trainyard.data.table.cell;
+
+/** What a single cell looks like, without knowledge of its column. */
+public enum CellKind {
+  EMPTY,
+  /** A word that may stand for a missing value. */
+  GAP,
+  NUMBER,
+  DATE,
+  WORDS;
+
+  public static CellKind of(CharSequence text) {
+    if (text.isEmpty()) {
+      return EMPTY;
+    }
+    if (!Double.isNaN(NumberCells.parse(text, false))
+        || !Double.isNaN(NumberCells.parse(text, true))) {
+      return NUMBER;
+    }
+    if (GapWords.isCertain(text) || GapWords.isPossible(text)) {
+      return GAP;
+    }
+    boolean date =
+        !Double.isNaN(DateCells.parseDate(text, false))
+            || !Double.isNaN(DateCells.parseDate(text, true))
+            || !Double.isNaN(DateCells.parseTime(text));
+    return date ? DATE : WORDS;
+  }
+
+  /** Whether the cell has a number or a date. */
+  public boolean isMeasured() {
+    return this == NUMBER || this == DATE;
+  }
+}

@@ -1,0 +1,42 @@
+package io.trainyard.data.table.cell;
+
+import java.util.Collection;
+import java.util.List;
+
+/** The words that have a meaning in cells, for programs that read tables without Trainyard. */
+public final class CellWords {
+  private CellWords() {}
+
+  /** Words for a missing value, in lower case. */
+  public static List<String> gaps() {
+    return sorted(List.of(GapWords.CERTAIN, GapWords.POSSIBLE));
+  }
+
+  /** Words for yes, in lower case. */
+  public static List<String> yes() {
+    return sorted(List.of(YesNoCells.YES));
+  }
+
+  /** Words for no, in lower case. */
+  public static List<String> no() {
+    return sorted(List.of(YesNoCells.NO));
+  }
+
+  /** Currencies and units that can stand beside a number. */
+  public static List<String> units() {
+    return sorted(List.of(DecoratedNumber.CURRENCIES, DecoratedNumber.UNITS));
+  }
+
+  /** The names of each month in lower case, with blanks between them. */
+  public static List<String> months() {
+    return MonthNames.NAMES;
+  }
+
+  private static List<String> sorted(List<Collection<String>> words) {
+    return words.stream()
+        .flatMap(Collection::stream)
+        .filter(word -> !word.isEmpty())
+        .sorted()
+        .toList();
+  }
+}

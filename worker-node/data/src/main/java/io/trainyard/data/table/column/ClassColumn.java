@@ -1,0 +1,259 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetErrors;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the column with the classes: by a usual name or, failing that, the only column that could
+ * have them. Where two columns could, it asks.
+ */
+final class ClassColumn {
+  private static final Set<String> CLEAR_NAMES =
+      Set.of(
+          "class", "classes", "label", "labels", "target", "klasse", "classe", "clase", "klasa",
+          "класс", "类别", "标签", "類別", "標籤", "クラス", "ラベル", "클래스", "라벨");
+  private static final Set<String> USUAL_NAMES =
+      Set.of(
+          "species",
+          "espèce",
+          "especie",
+          "espécie",
+          "gatunek",
+          "вид",
+          "种类",
+          "種類",
+          "종류",
+          "kind",
+          "category",
+          "diagnosis",
+          "outcome",
+          "survived",
+          "y",
+          "result",
+          "response",
+          "churn",
+          "exited",
+          "attrition",
+          "fraud",
+          "spam",
+          "sentiment",
+          "disease",
+          "variety",
+          "quality",
+          "verdict");
+
+  /** A column of numbers with more different ones is taken for classes only by its name. */
+  private static final int MAX_NUMBERS = 10;
+
+  /** Below so many classes, anything goes. */
+  private static final int FEW_CLASSES = 20;
+
+  /** Where there are more classes, each needs so many rows on average. */
+  private static final int MIN_ROWS_OF_NUMBER = 5;
+
+  private static final int MIN_ROWS_OF_WORD = 2;
+
+  private static final int MAX_CANDIDATES_NAMED = 8;
+
+  private final List<TableColumn> columns;
+  private final List<TableColumn> informative;
+  private final boolean header;
+  private final List<TableColumn> candidates;
+
+  private ClassColumn(List<TableColumn> columns, List<TableColumn> informative, boolean header) {
+    this.columns = columns;
+    this.informative = informative;
+    this.header = header;
+    this.candidates = informative.stream().filter(c -> isCandidate(c, MAX_NUMBERS)).toList();
+  }
+
+  /**
+   * Finds the column.
+   *
+   * @param informative the columns without ids, comments and constants
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET with a question for the
+   *     option label, if it is not clear
+   */
+  static TableColumn find(
+      List<TableColumn> columns, List<TableColumn> informative, boolean header) {
+    return new ClassColumn(columns, informative, header).find();
+  }
+
+  private TableColumn find() {
+    for (Set<String> names : List.of(CLEAR_NAMES, USUAL_NAMES)) {
+      List<TableColumn> named =
+          columns.stream()
+              .filter(column -> header && hasName(column, names))
+              .filter(column -> isCandidate(column, ClassNumbering.MAX_CLASSES))
+              .toList();
+      if (named.size() == 1) {
+        return named.get(0);
+      }
+    }
+    return findByPosition();
+  }
+
+  private static boolean hasName(TableColumn column, Set<String> names) {
+    String name = column.name().toLowerCase(Locale.ROOT);
+    return names.contains(name) || names.contains(name.replaceFirst(".*[^\\p{L}]", ""));
+  }
+
+  /** Whether a column has few different values, each in several rows. */
+  private static boolean isCandidate(TableColumn column, int maxNumbers) {
+    ColumnProfile profile = column.profile();
+    long rows = profile.values() + profile.possibleGaps();
+    return switch (column.use()) {
+      case NUMBER ->
+          column.range().isWhole()
+              && column.range().lowest() < column.range().highest()
+              && !profile.hasManyTexts()
+              && profile.texts().size() <= maxNumbers
+              && rows >= 2L * profile.texts().size();
+      case YES_NO -> true;
+      case CATEGORY ->
+          !profile.hasManyTexts()
+              && profile.words().names().size() > 1
+              && rows >= 2L * profile.words().names().size();
+      case DATE, CLASS, LEFT_OUT -> false;
+    };
+  }
+
+  private TableColumn findByPosition() {
+    List<TableColumn> words = candidates.stream().filter(c -> c.use() != ColumnUse.NUMBER).toList();
+    if (informative.isEmpty()) {
+      throw question(columns.get(columns.size() - 1));
+    }
+    TableColumn first = informative.get(0);
+    TableColumn last = informative.get(informative.size() - 1);
+    boolean lastFits = candidates.contains(last) && (words.isEmpty() || words.contains(last));
+    boolean firstFits = candidates.contains(first) && (words.isEmpty() || words.contains(first));
+    if (lastFits && !firstFits) {
+      return last;
+    }
+    if (words.size() == 1 && (!candidates.contains(last) || (!header && firstFits))) {
+      return words.get(0);
+    }
+    boolean lastMayFit = isCandidate(last, ClassNumbering.MAX_CLASSES);
+    if (candidates.size() == 1 && (lastFits || (!header && !lastMayFit))) {
+      return candidates.get(0);
+    }
+    if (lastFits && hasFewestValues(last)) {
+      return last;
+    }
+    throw question(last);
+  }
+
+  /** Whether the column has fewer different values than every other candidate. */
+  private boolean hasFewestValues(TableColumn column) {
+    return candidates.stream()
+        .allMatch(
+            other ->
+                other.equals(column)
+                    || column.profile().texts().size() < other.profile().texts().size());
+  }
+
+  private RuntimeException question(TableColumn last) {
+    TableColumn end = columns.get(columns.size() - 1);
+    Optional<TableColumn> empty =
+        columns.stream()
+            .filter(column -> hasName(column, CLEAR_NAMES) || hasName(column, USUAL_NAMES))
+            .filter(ClassColumn::isEmpty)
+            .findFirst();
+    if (empty.isPresent() || (candidates.isEmpty() && isEmpty(end))) {
+      return withoutClasses(empty.orElse(end));
+    }
+    long rows = end.profile().cells();
+    if (rows < DatasetCheck.MIN_ITEMS_WITHOUT_TEST) {
+      return DatasetErrors.invalidOption(
+              "label",
+              ("The table has only %s, too few to see which column has the classes. Provide at"
+                      + " least %d, or a test set and the option label (--label).")
+                  .formatted(
+                      rows == 1 ? "one row" : rows + " rows", DatasetCheck.MIN_ITEMS_WITHOUT_TEST))
+          .withReason(ReasonCode.TOO_FEW_ITEMS, DatasetCheck.MIN_ITEMS_WITHOUT_TEST);
+    }
+    if (candidates.isEmpty() && end.profile().texts().size() == 1) {
+      String only = Words.printable(end.profile().texts().word(0));
+      return DatasetErrors.invalidOption(
+              "label",
+              "Column %s has one value only, %s, so there are no classes to tell apart."
+                  .formatted(end.name(), only))
+          .withReason(ReasonCode.ONE_CLASS, only);
+    }
+    String names =
+        Words.some(candidates.stream().map(TableColumn::name).toList(), MAX_CANDIDATES_NAMED);
+    String which =
+        candidates.isEmpty()
+            ? "No column has few different values, as classes do."
+            : candidates.size() == 1
+                ? "It could be " + names + "."
+                : "It could be one of these: " + names + ".";
+    String quantity = isQuantity(last) ? " " + quantityOf(last) : "";
+    TrainyardException unclear =
+        DatasetErrors.missingOption(
+            "label",
+            "Which column has the classes? %s%s Name it with the option label (--label)."
+                .formatted(which, quantity),
+            candidates.stream().map(this::reference).toList());
+    return candidates.isEmpty() && isQuantity(last)
+        ? unclear.withReason(ReasonCode.NO_CLASSES, last.name(), last.profile().texts().size())
+        : unclear.withReason(ReasonCode.CLASSES_UNCLEAR);
+  }
+
+  /** The value of the option label for a column. Only a header gives it a name. */
+  private String reference(TableColumn column) {
+    return header ? column.name() : Integer.toString(column.index() + 1);
+  }
+
+  /** Throws INVALID_DATASET if the chosen column has a quantity or texts instead of classes. */
+  static void check(TableColumn column) {
+    if (isEmpty(column)) {
+      throw withoutClasses(column);
+    }
+    if (isQuantity(column)) {
+      throw DatasetErrors.invalidOption(
+              "label",
+              quantityOf(column)
+                  + " Choose another column, or add one with a few bands such as low and high.")
+          .withReason(ReasonCode.NO_CLASSES, column.name(), column.profile().texts().size());
+    }
+  }
+
+  private static boolean isEmpty(TableColumn column) {
+    return column.profile().values() + column.profile().possibleGaps() == 0;
+  }
+
+  private static RuntimeException withoutClasses(TableColumn column) {
+    return DatasetErrors.invalidOption(
+            "label", "Column " + column.name() + " has no values, so no row has a class.")
+        .withReason(ReasonCode.CLASSES_EMPTY, column.name());
+  }
+
+  private static boolean isQuantity(TableColumn column) {
+    ColumnProfile profile = column.profile();
+    long different = profile.texts().size();
+    int minRows = column.use() == ColumnUse.CATEGORY ? MIN_ROWS_OF_WORD : MIN_ROWS_OF_NUMBER;
+    return profile.hasManyTexts()
+        || (different > FEW_CLASSES && profile.values() < minRows * different);
+  }
+
+  private static String quantityOf(TableColumn column) {
+    boolean words = column.use() == ColumnUse.CATEGORY;
+    return "Column %s has %s%d different %s, which are %s, not classes."
+        .formatted(
+            column.name(),
+            column.profile().hasManyTexts() ? "more than " : "",
+            column.profile().texts().size(),
+            words ? "texts" : "numbers",
+            words ? "names or comments" : "a quantity");
+  }
+}

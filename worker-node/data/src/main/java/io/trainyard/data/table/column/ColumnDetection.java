@@ -1,0 +1,240 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.file.TableLayout;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Decides what becomes of each column of a table, by its cells and the options of the upload. */
+public final class ColumnDetection {
+  /** The texts of all columns together that are kept in memory. */
+  private static final int MAX_TEXTS = 1_000_000;
+
+  private static final int MIN_TEXTS_OF_COLUMN = 100;
+  private static final int MAX_TEXTS_OF_COLUMN = 1000;
+  private static final int COLUMNS_NAMED = 20;
+
+  private final TableLayout layout;
+  private final List<ColumnProfile> profiles;
+  private final UploadOptions options;
+  private final Map<Integer, ColumnUse> askedUses = new HashMap<>();
+
+  private ColumnDetection(TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
+    this.layout = layout;
+    this.profiles = profiles;
+    this.options = options;
+    options.columnUses().forEach((name, use) -> askedUses.put(find("columnUses", name), use));
+    String label = options.label();
+    if (label != null) {
+      askedUses.values().removeIf(use -> use == ColumnUse.CLASS);
+      askedUses.put(find("label", label), ColumnUse.CLASS);
+    }
+  }
+
+  /** Creates an empty profile for each column of a table. */
+  public static List<ColumnProfile> profiles(int columns) {
+    int texts = Math.max(MIN_TEXTS_OF_COLUMN, Math.min(MAX_TEXTS_OF_COLUMN, MAX_TEXTS / columns));
+    List<ColumnProfile> profiles = new ArrayList<>();
+    for (int i = 0; i < columns; i++) {
+      profiles.add(new ColumnProfile(texts));
+    }
+    return profiles;
+  }
+
+  /**
+   * Understands all columns except those that have neither a name nor values.
+   *
+   * @param profiles all columns after their last cell
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET that names the option,
+   *     if it is not clear which column has the classes or if an option does not fit
+   */
+  public static List<TableColumn> understand(
+      TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
+    return new ColumnDetection(layout, profiles, options).understand();
+  }
+
+  /**
+   * Returns how the cells of another table are written.
+   *
+   * @param profiles all columns of the other table
+   * @param column the column in the other table
+   * @param trained how the training data writes it, which decides where the cells leave it open
+   */
+  public static NumericColumnFormat syntaxIn(
+      List<ColumnProfile> profiles, int column, NumericColumnFormat trained) {
+    long evidence = decimalPointEvidence(profiles);
+    boolean comma = evidence == 0 ? trained == NumericColumnFormat.DECIMAL_COMMA : evidence < 0;
+    return syntaxIn(profiles.get(column), trained, comma);
+  }
+
+  /**
+   * Returns how the cells of a column in another table are written.
+   *
+   * @param decimalComma whether its numbers have a decimal comma where the cells leave it open
+   */
+  public static NumericColumnFormat syntaxIn(
+      ColumnProfile column, NumericColumnFormat trained, boolean decimalComma) {
+    return new ColumnTypeDetection(decimalComma, null).syntaxLike(trained, column);
+  }
+
+  /**
+   * Positive if the numbers of a column in another table have the decimal mark of the training
+   * data, negative if they have the other one.
+   */
+  public static long agreement(ColumnProfile column, NumericColumnFormat trained) {
+    long points = column.numbers().evidence();
+    return switch (trained) {
+      case DECIMAL_POINT -> points;
+      case DECIMAL_COMMA -> -points;
+      case YES_NO, DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST, TIME -> 0;
+    };
+  }
+
+  /** Whether numbers probably have a decimal comma where their column leaves it open. */
+  public static boolean suggestDecimalComma(TableLayout layout, List<ColumnProfile> profiles) {
+    long evidence = decimalPointEvidence(profiles);
+    return evidence == 0 ? layout.hasSemicolons() : evidence < 0;
+  }
+
+  /**
+   * Says what a date such as 3/4/2026 of another table was taken for, if neither that table nor the
+   * training data shows the order.
+   */
+  public static List<String> meaningIn(
+      ColumnProfile profile,
+      int column,
+      String name,
+      NumericColumnFormat trained,
+      NumericColumnFormat syntax) {
+    return trained == NumericColumnFormat.DATE_YEAR_FIRST
+        ? ColumnWarnings.meaning(
+            new TableColumn(column, name, ColumnUse.DATE, syntax, null, List.of(), profile))
+        : List.of();
+  }
+
+  /** Whether it is clear from the table or the options what 1.234 means. */
+  public static boolean areDecimalsClear(
+      TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
+    return options.decimalComma() != null
+        || !layout.hasSemicolons()
+        || decimalPointEvidence(profiles) != 0;
+  }
+
+  /** Positive if the numbers of the table have a decimal point, negative if they have a comma. */
+  private static long decimalPointEvidence(List<ColumnProfile> profiles) {
+    return profiles.stream().mapToLong(profile -> profile.numbers().evidence()).sum();
+  }
+
+  private boolean usesDecimalComma() {
+    Boolean asked = options.decimalComma();
+    return asked != null ? asked : suggestDecimalComma(layout, profiles);
+  }
+
+  private List<TableColumn> understand() {
+    ColumnTypeDetection rules = new ColumnTypeDetection(usesDecimalComma(), options.dayFirst());
+    List<TableColumn> columns = new ArrayList<>();
+    for (int i = 0; i < profiles.size(); i++) {
+      ColumnProfile profile = profiles.get(i);
+      if (!layout.unnamed().get(i) || !layout.header() || profile.gaps() < profile.cells()) {
+        columns.add(rules.understand(i, layout.names().get(i), profile, askedUses.get(i)));
+      }
+    }
+    int classes = classColumn(columns).index();
+    List<TableColumn> judged =
+        columns.stream()
+            .map(column -> column.index() == classes ? column.asClass() : judge(column))
+            .toList();
+    return judged.stream().anyMatch(TableColumn::isInput) ? judged : withIds(judged);
+  }
+
+  /** Uses numbers that only look like ids after all if nothing else can be learned from. */
+  private List<TableColumn> withIds(List<TableColumn> columns) {
+    List<TableColumn> restored =
+        columns.stream()
+            .map(
+                column ->
+                    askedUses.containsKey(column.index()) || isNamedId(column)
+                        ? column
+                        : column.restored())
+            .toList();
+    if (restored.stream().noneMatch(TableColumn::isInput)) {
+      throw DatasetErrors.invalidFile(
+              "The table has no column to learn from. "
+                  + columns.stream()
+                      .filter(column -> column.reason() != null)
+                      .limit(COLUMNS_NAMED)
+                      .map(column -> column.name() + ": " + column.reason())
+                      .collect(Collectors.joining(" ")))
+          .withReason(ReasonCode.NO_INPUTS);
+    }
+    return restored;
+  }
+
+  /** Whether the header says that the column has ids; new rows always have other ones. */
+  private boolean isNamedId(TableColumn column) {
+    return layout.header()
+        && (layout.unnamed().get(column.index()) || UninformativeColumns.isIdName(column.name()));
+  }
+
+  private TableColumn classColumn(List<TableColumn> columns) {
+    for (TableColumn column : columns) {
+      if (askedUses.get(column.index()) == ColumnUse.CLASS) {
+        ClassColumn.check(column);
+        return column;
+      }
+    }
+    List<TableColumn> free =
+        columns.stream().filter(column -> askedUses.get(column.index()) == null).toList();
+    if (free.isEmpty()) {
+      throw DatasetErrors.invalidOption("columnUses", "No column is left for the classes.");
+    }
+    return ClassColumn.find(
+        free, free.stream().filter(column -> judge(column).isInput()).toList(), layout.header());
+  }
+
+  private TableColumn judge(TableColumn column) {
+    ColumnUse asked = askedUses.get(column.index());
+    if (asked != null) {
+      return asked == ColumnUse.LEFT_OUT ? column.leftOut(null) : column;
+    }
+    boolean named = !layout.unnamed().get(column.index());
+    String reason = UninformativeColumns.reason(column, layout.header(), named);
+    return reason == null ? column : column.leftOut(reason);
+  }
+
+  /** Finds a column by its name or else by its number, counted from 1. */
+  private int find(String option, String asked) {
+    String name = asked.strip();
+    List<String> names = layout.names();
+    for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).equals(name)) {
+        return i;
+      }
+    }
+    for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).equalsIgnoreCase(name)) {
+        return i;
+      }
+    }
+    if (name.matches("[1-9]\\d{0,5}") && Integer.parseInt(name) <= names.size()) {
+      return Integer.parseInt(name) - 1;
+    }
+    throw DatasetErrors.invalidOption(
+            option,
+            "There is no column \"%s\" among the %d columns: %s%s."
+                .formatted(
+                    Words.printable(name),
+                    names.size(),
+                    String.join(", ", names.subList(0, Math.min(COLUMNS_NAMED, names.size()))),
+                    names.size() > COLUMNS_NAMED ? ", ..." : ""))
+        .withReason(ReasonCode.UNKNOWN_COLUMN, Words.printable(name));
+  }
+}

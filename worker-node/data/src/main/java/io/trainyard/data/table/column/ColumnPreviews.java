@@ -1,0 +1,53 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the columns of a table for people. */
+public final class ColumnPreviews {
+  private ColumnPreviews() {}
+
+  public static ColumnPreview of(TableColumn column) {
+    ColumnProfile profile = column.profile();
+    NumericColumnFormat syntax = column.syntax();
+    boolean measured = syntax != null && syntax != NumericColumnFormat.YES_NO;
+    boolean classes = column.use() == ColumnUse.CLASS;
+    NumberProfile range = measured && !classes ? column.range() : null;
+    return new ColumnPreview(
+        column.name(),
+        column.use(),
+        column.reason(),
+        gaps(column, range),
+        Math.min(ColumnPreview.MAX_COUNTED, profile.texts().size()),
+        range == null ? someValues(column) : List.of(),
+        range == null || range.count() == 0 ? null : column.lowest(),
+        range == null || range.count() == 0 ? null : column.highest(),
+        profile.texts().size() == 0 ? "" : Words.printable(profile.texts().word(0)));
+  }
+
+  private static long gaps(TableColumn column, @Nullable NumberProfile range) {
+    ColumnProfile profile = column.profile();
+    if (range == null) {
+      boolean counted = column.use() != ColumnUse.LEFT_OUT && !profile.hasManyTexts();
+      return counted ? profile.cells() - column.words().total() : profile.gaps();
+    }
+    long gapNumbers = column.gapNumbers().stream().mapToLong(range::countOf).sum();
+    return profile.cells() - range.count() + gapNumbers;
+  }
+
+  /** The most frequent values or, of a column that is left out, the first ones. */
+  private static List<String> someValues(TableColumn column) {
+    WordCounts texts = column.profile().texts();
+    Stream<String> values =
+        column.use() == ColumnUse.LEFT_OUT
+            ? IntStream.range(0, texts.size()).mapToObj(texts::word)
+            : column.words().names().stream();
+    return values.limit(ColumnPreview.MAX_VALUES).map(Words::printable).toList();
+  }
+}

@@ -1,0 +1,179 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.DateCells;
+import io.trainyard.data.table.cell.GapWords;
+import io.trainyard.data.table.cell.NumberCells;
+import io.trainyard.data.table.cell.YesNoCells;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cells of a column have in common. Every different text is examined once, as long as
+ * there are not too many. Not thread-safe.
+ */
+public final class ColumnProfile {
+  /** Longer texts are comments; they are not kept in memory. */
+  private static final int MAX_TEXT_LENGTH = 500;
+
+  private final WordCounts texts;
+  private final TwoReadings numbers =
+      new TwoReadings(
+          text -> NumberCells.parse(text, false), text -> NumberCells.parse(text, true));
+  private final TwoReadings dates =
+      new TwoReadings(
+          text -> DateCells.parseDate(text, false), text -> DateCells.parseDate(text, true));
+  private final NumberProfile times = new NumberProfile();
+  private long cells;
+  private long empty;
+  private long gaps;
+  private long possibleGaps;
+  private long yes;
+  private long no;
+  private long otherWords;
+  private int differentWords;
+  private String unit = "";
+  private boolean mixedUnits;
+  private boolean manyTexts;
+  private @Nullable ColumnWords words;
+
+  /**
+   * @param maxTexts how many different texts are counted
+   */
+  public ColumnProfile(int maxTexts) {
+    this.texts = new WordCounts(maxTexts);
+  }
+
+  public void add(CellText cell) {
+    cells++;
+    if (cell.isEmpty()) {
+      empty++;
+    } else if (manyTexts) {
+      examine(cell, 1);
+    } else if (cell.length() > MAX_TEXT_LENGTH || !texts.count(cell)) {
+      finish();
+      manyTexts = true;
+      examine(cell, 1);
+    }
+  }
+
+  /** Must be called once, after the last cell. */
+  public void finish() {
+    for (int i = 0; !manyTexts && i < texts.size(); i++) {
+      examine(texts.word(i), texts.count(i));
+    }
+  }
+
+  private void examine(CharSequence text, long count) {
+    if (numbers.add(text, count)) {
+      examineUnit(NumberCells.unit(text));
+    } else if (GapWords.isCertain(text)) {
+      gaps += count;
+    } else if (GapWords.isPossible(text)) {
+      possibleGaps += count;
+    } else if (!dates.add(text, count)) {
+      examineWord(text, count);
+    }
+  }
+
+  private void examineUnit(String found) {
+    if (!found.isEmpty()) {
+      mixedUnits |= !unit.isEmpty() && !unit.equals(found);
+      unit = found;
+    }
+  }
+
+  private void examineWord(CharSequence text, long count) {
+    double time = DateCells.parseTime(text);
+    if (!Double.isNaN(time)) {
+      times.add(time, count);
+      return;
+    }
+    differentWords++;
+    double truth = YesNoCells.parse(text);
+    if (Double.isNaN(truth)) {
+      otherWords += count;
+    } else if (truth > 0) {
+      yes += count;
+    } else {
+      no += count;
+    }
+  }
+
+  /** The number of rows. */
+  public long cells() {
+    return cells;
+  }
+
+  /** Cells that are empty or say that a value is missing. */
+  public long gaps() {
+    return empty + gaps;
+  }
+
+  /** Cells with a word such as "none", which means a missing value among numbers. */
+  long possibleGaps() {
+    return possibleGaps;
+  }
+
+  /** Cells with a number, a date or a word. */
+  long values() {
+    return numbers.count() + dates.count() + times.count() + wordCells();
+  }
+
+  /** Cells with a word that is no number, date or gap. */
+  private long wordCells() {
+    return yes + no + otherWords;
+  }
+
+  /** Whether a word such as "none" is frequent enough to be a value among other words. */
+  boolean areGapWordsValues() {
+    return possibleGaps > 0 && 20 * possibleGaps >= cells;
+  }
+
+  /** Whether the words are only opposites such as yes and no. */
+  boolean isYesNo() {
+    return yes > 0 && no > 0 && values() == yes + no && !areGapWordsValues();
+  }
+
+  /**
+   * Whether so many cells are the rule in this column, and the others are exceptions: few, or all
+   * with the same one or two words.
+   */
+  boolean areMost(long count) {
+    long values = values();
+    return count > 0
+        && (10 * count >= 9 * values || (3 * count >= 2 * values && differentWords <= 2));
+  }
+
+  TwoReadings numbers() {
+    return numbers;
+  }
+
+  TwoReadings dates() {
+    return dates;
+  }
+
+  NumberProfile times() {
+    return times;
+  }
+
+  boolean hasMixedUnits() {
+    return mixedUnits;
+  }
+
+  /** The different texts; not all of them if {@link #hasManyTexts()}. */
+  WordCounts texts() {
+    return texts;
+  }
+
+  boolean hasManyTexts() {
+    return manyTexts;
+  }
+
+  /** The values, if the column has words. */
+  ColumnWords words() {
+    if (words == null) {
+      words = new ColumnWords(this);
+    }
+    return words;
+  }
+}

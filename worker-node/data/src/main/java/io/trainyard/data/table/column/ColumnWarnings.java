@@ -1,0 +1,129 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.table.cell.CellKind;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What people should know about the way a column was understood. */
+public final class ColumnWarnings {
+  private static final int WORDS_NAMED = 3;
+
+  private final TableColumn column;
+  private final ColumnProfile profile;
+  private final List<String> sentences = new ArrayList<>();
+
+  private ColumnWarnings(TableColumn column) {
+    this.column = column;
+    this.profile = column.profile();
+  }
+
+  /**
+   * Returns one sentence for each decision that may surprise.
+   *
+   * @param decimalsClear whether it is known what 1.234 means in this table
+   */
+  public static List<String> of(TableColumn column, boolean decimalsClear) {
+    ColumnWarnings warnings = new ColumnWarnings(column);
+    if (column.use() == ColumnUse.CLASS || column.use() == ColumnUse.CATEGORY) {
+      warnings.addSpellings();
+    } else if (column.isInput()) {
+      warnings.addMeaning(decimalsClear);
+      warnings.addGaps();
+    }
+    return warnings.sentences;
+  }
+
+  /** Says what a number or date was taken for, if its column leaves that open. */
+  static List<String> meaning(TableColumn column) {
+    ColumnWarnings warnings = new ColumnWarnings(column);
+    warnings.addMeaning(/* decimalsClear= */ true);
+    return warnings.sentences;
+  }
+
+  private void addSpellings() {
+    if (column.use() == ColumnUse.CLASS && !profile.words().otherSpellings().isEmpty()) {
+      sentences.add(
+          ImportNote.SAME_CLASSES.sentence(
+              column.name(), named(List.copyOf(profile.words().otherSpellings()))));
+    }
+  }
+
+  /**
+   * Says which of two possible meanings was taken, if the cells leave it open. Among decimal
+   * commas, a column in which each comma stands before three digits may have thousands marks
+   * instead.
+   */
+  private void addMeaning(boolean decimalsClear) {
+    NumericColumnFormat syntax = column.syntax();
+    boolean date =
+        syntax == NumericColumnFormat.DATE_DAY_FIRST
+            || syntax == NumericColumnFormat.DATE_MONTH_FIRST;
+    TwoReadings readings = date ? profile.dates() : profile.numbers();
+    if (syntax != null
+        && (date || !decimalsClear || syntax == NumericColumnFormat.DECIMAL_COMMA)
+        && readings.evidence() == 0
+        && readings.isAmbiguous()) {
+      findAmbiguous(syntax)
+          .map(
+              text ->
+                  ImportNote.READ_AS.sentence(
+                      column.name(), text, ValueText.of(CellParser.of(syntax).parse(text), syntax)))
+          .ifPresent(sentences::add);
+    }
+  }
+
+  private Optional<String> findAmbiguous(NumericColumnFormat syntax) {
+    CellParser other =
+        CellParser.of(
+            switch (syntax) {
+              case DECIMAL_POINT -> NumericColumnFormat.DECIMAL_COMMA;
+              case DECIMAL_COMMA -> NumericColumnFormat.DECIMAL_POINT;
+              case DATE_DAY_FIRST -> NumericColumnFormat.DATE_MONTH_FIRST;
+              default -> NumericColumnFormat.DATE_DAY_FIRST;
+            });
+    CellParser taken = CellParser.of(syntax);
+    return texts().filter(text -> taken.parse(text) != other.parse(text)).findFirst();
+  }
+
+  private Stream<String> texts() {
+    return IntStream.range(0, profile.texts().size()).mapToObj(profile.texts()::word);
+  }
+
+  private void addGaps() {
+    column
+        .gapNumbers()
+        .forEach(
+            number ->
+                sentences.add(
+                    ImportNote.GAP_NUMBER.sentence(
+                        column.name(),
+                        ValueText.of(number, null),
+                        column.range().countOf(number))));
+    NumericColumnFormat syntax = column.syntax();
+    if (syntax != null && syntax != NumericColumnFormat.YES_NO) {
+      CellParser parser = CellParser.of(syntax);
+      List<String> odd =
+          texts()
+              .filter(text -> CellKind.of(text) != CellKind.GAP)
+              .filter(text -> Double.isNaN(parser.parse(text)))
+              .toList();
+      if (!odd.isEmpty()) {
+        sentences.add(ImportNote.GAP_TEXTS.sentence(column.name(), named(odd)));
+      }
+    }
+  }
+
+  private static String named(List<String> words) {
+    return Words.some(
+        words.stream().map(word -> "\"" + Words.printable(word) + "\"").toList(), WORDS_NAMED);
+  }
+}

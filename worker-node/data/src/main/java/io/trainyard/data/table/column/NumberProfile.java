@@ -1,0 +1,109 @@
+package io.trainyard.data.table.column;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The range of a column's numbers, and whether they only count the rows. Not thread-safe. */
+final class NumberProfile {
+  /** Numbers that people write where a value is missing. */
+  private static final Set<Double> GAP_NUMBERS =
+      Set.of(
+          99.0, 999.0, 9999.0, 99999.0, 999999.0, -99.0, -999.0, -9999.0, -99999.0, -999999.0,
+          -999.25);
+
+  private static final double LEAST_GAP_NUMBER = 99;
+
+  /** How far, in ranges of the other numbers, a gap number lies away from them. */
+  private static final int FAR = 3;
+
+  private final Map<Double, Long> gapNumbers = new TreeMap<>();
+  private double lowest = Double.POSITIVE_INFINITY;
+  private double highest = Double.NEGATIVE_INFINITY;
+  private double first = Double.NaN;
+  private double last = Double.NaN;
+  private long count;
+  private boolean whole = true;
+  private boolean ascending = true;
+  private boolean steady = true;
+  private boolean repeated;
+
+  /** Adds a value that so many cells have. */
+  void add(double value, long cells) {
+    if (count == 0) {
+      first = value;
+    } else {
+      ascending &= value > last;
+      steady &= value == last + 1;
+    }
+    repeated |= cells > 1;
+    last = value;
+    count += cells;
+    whole &= value == Math.rint(value);
+    if (Math.abs(value) >= LEAST_GAP_NUMBER && GAP_NUMBERS.contains(value)) {
+      gapNumbers.merge(value, cells, Long::sum);
+    } else {
+      lowest = Math.min(lowest, value);
+      highest = Math.max(highest, value);
+    }
+  }
+
+  long count() {
+    return count;
+  }
+
+  /** Numbers such as -999 that lie far from all others, and so stand for missing values. */
+  List<Double> gapNumbers() {
+    double far = FAR * (highest - lowest);
+    return highest > lowest
+        ? gapNumbers.keySet().stream()
+            .filter(number -> number < lowest - far || number > highest + far)
+            .toList()
+        : List.of();
+  }
+
+  long countOf(double gapNumber) {
+    return gapNumbers.getOrDefault(gapNumber, 0L);
+  }
+
+  double lowest() {
+    return extreme(lowest, true);
+  }
+
+  double highest() {
+    return extreme(highest, false);
+  }
+
+  /** How far the lowest and the highest number are apart. */
+  double width() {
+    return highest() - lowest();
+  }
+
+  private double extreme(double known, boolean low) {
+    List<Double> gaps = gapNumbers();
+    return gapNumbers.keySet().stream()
+        .filter(number -> !gaps.contains(number))
+        .reduce(known, (a, b) -> low ? Math.min(a, b) : Math.max(a, b));
+  }
+
+  /** Whether all numbers are whole. */
+  boolean isWhole() {
+    return whole;
+  }
+
+  /** Whether every new value is larger than all before it. */
+  boolean isAscending() {
+    return ascending;
+  }
+
+  /** Whether the numbers count the rows, with few rows missing. */
+  boolean countsRows(boolean fromAnyNumber) {
+    if (!whole || repeated || count < 2) {
+      return false;
+    }
+    boolean fromStart = first == 0 || first == 1;
+    return (steady && (fromAnyNumber || fromStart))
+        || (ascending && fromStart && count >= 20 && last <= 2 * count);
+  }
+}

@@ -1,0 +1,104 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.ValueText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column of a table and what becomes of it.
+ *
+ * @param index position in the table, from 0
+ * @param syntax how its numbers are written; null for words
+ * @param reason why it is left out or used in an unexpected way, as a sentence
+ * @param gapNumbers numbers such as -999 that stand for missing values
+ */
+public record TableColumn(
+    int index,
+    String name,
+    ColumnUse use,
+    @Nullable NumericColumnFormat syntax,
+    @Nullable String reason,
+    List<Double> gapNumbers,
+    ColumnProfile profile) {
+  public TableColumn {
+    gapNumbers = List.copyOf(gapNumbers);
+  }
+
+  /** Whether the network learns from the column. */
+  public boolean isInput() {
+    return use != ColumnUse.CLASS && use != ColumnUse.LEFT_OUT;
+  }
+
+  TableColumn leftOut(@Nullable String why) {
+    return new TableColumn(index, name, ColumnUse.LEFT_OUT, syntax, why, gapNumbers, profile);
+  }
+
+  /** Returns the column as a number, if it was left out although its numbers differ. */
+  TableColumn restored() {
+    boolean numbers =
+        use == ColumnUse.LEFT_OUT
+            && (syntax == NumericColumnFormat.DECIMAL_POINT
+                || syntax == NumericColumnFormat.DECIMAL_COMMA)
+            && range().lowest() < range().highest();
+    return numbers
+        ? new TableColumn(
+            index,
+            name,
+            ColumnUse.NUMBER,
+            syntax,
+            reason + " It is used because there is no other column.",
+            gapNumbers,
+            profile)
+        : this;
+  }
+
+  TableColumn asClass() {
+    return new TableColumn(index, name, ColumnUse.CLASS, syntax, null, List.of(), profile);
+  }
+
+  /** The values of a column of words or classes. */
+  public ColumnWords words() {
+    return profile.words();
+  }
+
+  /** The lowest number or date as text. */
+  String lowest() {
+    return text(range().lowest());
+  }
+
+  /** The highest number or date as text. */
+  String highest() {
+    return text(range().highest());
+  }
+
+  private String text(double value) {
+    boolean compactDate = use == ColumnUse.DATE && profile.dates().count() == 0;
+    return ValueText.of(
+        compactDate && syntax != null && syntax != NumericColumnFormat.TIME
+            ? CellParser.of(syntax).parse(ValueText.of(value, null))
+            : value,
+        syntax);
+  }
+
+  /** The range of the numbers or dates. */
+  NumberProfile range() {
+    if (syntax == null) {
+      throw new IllegalStateException(name + " has words");
+    }
+    return switch (syntax) {
+      case DECIMAL_POINT -> profile.numbers().range(false);
+      case DECIMAL_COMMA -> profile.numbers().range(true);
+      // A date such as 20260324 is a number, too.
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST ->
+          profile.dates().count() > 0
+              ? profile.dates().range(false)
+              : profile.numbers().range(false);
+      case DATE_MONTH_FIRST -> profile.dates().range(true);
+      case TIME -> profile.times();
+      case YES_NO -> new NumberProfile();
+    };
+  }
+}

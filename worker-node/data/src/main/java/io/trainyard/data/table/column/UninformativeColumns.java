@@ -1,0 +1,107 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.dataset.ImportNote;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds columns that say nothing about new rows: ids, numbers of rows, names, comments and
+ * constants.
+ */
+final class UninformativeColumns {
+  private static final Set<String> NAMES =
+      Set.of("id", "ids", "uuid", "guid", "index", "idx", "rownum", "nr", "no", "key", "unnamed");
+
+  /** A column with so few different words is never taken for names. */
+  private static final int FEW_VALUES = 10;
+
+  /** A value that so many rows share can be learned from. */
+  private static final int FREQUENT = 3;
+
+  /** Fewer whole numbers without a header may all differ by chance. */
+  private static final int MIN_UNNAMED_IDS = 50;
+
+  private UninformativeColumns() {}
+
+  /**
+   * Returns why a column should be left out, as a sentence, or null if it should not.
+   *
+   * @param named whether the table has a header that names the column
+   * @param header whether the table has a header
+   */
+  static @Nullable String reason(TableColumn column, boolean header, boolean named) {
+    ColumnProfile profile = column.profile();
+    if (profile.values() + profile.possibleGaps() == 0) {
+      return ImportNote.COLUMN_EMPTY.sentence();
+    }
+    return switch (column.use()) {
+      case NUMBER -> reasonForNumbers(column, header, named);
+      case DATE -> isConstant(column) ? ImportNote.COLUMN_CONSTANT.sentence() : null;
+      case CATEGORY -> reasonForWords(profile);
+      case YES_NO, CLASS, LEFT_OUT -> null;
+    };
+  }
+
+  private static boolean isConstant(TableColumn column) {
+    NumberProfile range = column.range();
+    return range.lowest() == range.highest();
+  }
+
+  private static @Nullable String reasonForNumbers(
+      TableColumn column, boolean header, boolean named) {
+    if (isConstant(column)) {
+      return ImportNote.COLUMN_CONSTANT.sentence();
+    }
+    NumberProfile range = column.range();
+    boolean idName = header && (!named || isIdName(column.name()));
+    if (range.countsRows(idName)) {
+      return ImportNote.COLUMN_COUNTS_ROWS.sentence();
+    }
+    boolean unnamedId = !header && column.index() == 0 && range.count() >= MIN_UNNAMED_IDS;
+    return (idName || unnamedId) && range.isWhole() && allDiffer(column.profile())
+        ? ImportNote.COLUMN_LIKE_ID.sentence()
+        : null;
+  }
+
+  private static boolean allDiffer(ColumnProfile profile) {
+    return profile.hasManyTexts() || 10L * profile.texts().size() >= 9 * profile.values();
+  }
+
+  private static @Nullable String reasonForWords(ColumnProfile profile) {
+    if (profile.hasManyTexts()) {
+      return ImportNote.COLUMN_LONG_TEXTS.sentence(profile.texts().size());
+    }
+    int texts = profile.texts().size();
+    if (texts > FEW_VALUES && 2L * texts > profile.values()) {
+      return ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(texts, profile.values());
+    }
+    ColumnWords words = profile.words();
+    int different = words.names().size();
+    if (different == 1) {
+      return ImportNote.COLUMN_CONSTANT.sentence();
+    }
+    long rows = words.total();
+    boolean few = different <= FEW_VALUES && rows >= 2L * different;
+    return few || 2 * words.totalOfFrequent(FREQUENT) >= rows
+        ? null
+        : ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(different, rows);
+  }
+
+  /** Whether a word such as id ends the name, as in PassengerId or customer_id. */
+  static boolean isIdName(String name) {
+    List<String> words = words(name);
+    return !words.isEmpty()
+        && (NAMES.contains(words.get(words.size() - 1)) || words.get(0).equals("id"));
+  }
+
+  /** The words of a column's name in lower case, such as passenger and id. */
+  static List<String> words(String name) {
+    return Arrays.stream(name.split("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})"))
+        .filter(word -> !word.isEmpty())
+        .map(word -> word.toLowerCase(Locale.ROOT))
+        .toList();
+  }
+}

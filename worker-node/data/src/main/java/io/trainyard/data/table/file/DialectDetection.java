@@ -1,0 +1,149 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.data.table.cell.CellKind;
+import io.trainyard.data.table.cell.CellText;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects the delimiter of a table: the one that gives most rows the same number of cells, and
+ * cells that look like values.
+ */
+final class DialectDetection {
+  private static final char[] CANDIDATES = {',', ';', '\t', '|'};
+
+  /** Blanks also stand between words, so they must give a much better table than the others. */
+  private static final double MUCH_BETTER = 2;
+
+  /** Excel writes and reads such a first line. */
+  private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?[\\r\\n]");
+
+  private DialectDetection() {}
+
+  /**
+   * Detects the dialect.
+   *
+   * @param delimiter the delimiter, if it is known
+   */
+  static Dialect detect(TableText text, @Nullable Character delimiter) throws IOException {
+    Character known = delimiter == null ? findSeparatorLine(text.head()) : delimiter;
+    if (known != null) {
+      return withQuotes(text, known);
+    }
+    Dialect best = new Dialect(',', true);
+    double highest = 0;
+    for (char candidate : CANDIDATES) {
+      Dialect dialect = withQuotes(text, candidate);
+      double score = score(text, dialect);
+      if (score > highest) {
+        highest = score;
+        best = dialect;
+      }
+    }
+    Dialect blanks = withQuotes(text, ' ');
+    // Some programs write two tabs where a column is narrow.
+    boolean onlyTabs = best.delimiter() == '\t' && text.head().indexOf(' ') < 0;
+    double needed = (onlyTabs ? 1 : MUCH_BETTER) * highest;
+    return score(text, blanks) > needed ? blanks : best;
+  }
+
+  private static @Nullable Character findSeparatorLine(String head) {
+    Matcher line = SEPARATOR_LINE.matcher(head);
+    return line.lookingAt() ? line.group(1).charAt(0) : null;
+  }
+
+  /** If a quote in a short file is never closed, quotes are ordinary characters. */
+  private static Dialect withQuotes(TableText text, char delimiter) throws IOException {
+    Dialect dialect = new Dialect(delimiter, true);
+    if (text.head().indexOf('"') < 0 || !text.isHeadComplete()) {
+      return dialect;
+    }
+    try (RowParser parser = parser(text, dialect)) {
+      Row row = new Row();
+      while (parser.read(row)) {
+        // Only the end matters.
+      }
+      return new Dialect(delimiter, !parser.endedInQuotes());
+    }
+  }
+
+  private static RowParser parser(TableText text, Dialect dialect) throws IOException {
+    return new RowParser(text.name(), new StringReader(text.head()), dialect);
+  }
+
+  private static double score(TableText text, Dialect dialect) throws IOException {
+    Map<Integer, RowsOfOneLength> byLength = new HashMap<>();
+    int rows = 0;
+    try (RowParser parser = parser(text, dialect)) {
+      Row row = new Row();
+      while (parser.read(row)) {
+        if (row.filled(1) > 0) {
+          rows++;
+          byLength.computeIfAbsent(row.size(), length -> new RowsOfOneLength()).add(row);
+        }
+      }
+    }
+    return highest(byLength, rows);
+  }
+
+  private static double highest(Map<Integer, RowsOfOneLength> byLength, int rows) {
+    Collection<Integer> lengths = byLength.keySet();
+    double highest = 0;
+    for (int length : lengths) {
+      RowsOfOneLength same = byLength.getOrDefault(length, new RowsOfOneLength());
+      double share = (double) same.rows / rows;
+      double manyColumns = 1 - 1.0 / length;
+      highest = Math.max(highest, share * share * same.cleanShare() * manyColumns);
+    }
+    return highest;
+  }
+
+  /** Counts the cells that look like values, among the first ones of each row. */
+  private static final class RowsOfOneLength {
+    private static final int CELLS_EXAMINED = 50;
+
+    private int rows;
+    private int cells;
+    private int clean;
+
+    void add(Row row) {
+      rows++;
+      for (int i = 0; i < Math.min(row.size(), CELLS_EXAMINED); i++) {
+        CellText cell = row.cell(i);
+        if (!cell.isEmpty()) {
+          cells++;
+          clean += CellKind.of(cell) != CellKind.WORDS || isCleanText(cell) ? 1 : 0;
+        }
+      }
+    }
+
+    double cleanShare() {
+      return cells == 0 ? 0 : (double) clean / cells;
+    }
+
+    /** A cell with two numbers, or with another delimiter, was probably not split as it should. */
+    private static boolean isCleanText(CellText cell) {
+      boolean comma = false;
+      boolean blank = false;
+      boolean digit = false;
+      for (int i = 0; i < cell.length(); i++) {
+        char c = cell.charAt(i);
+        if (c == ';' || c == '\t' || c == '|') {
+          return false;
+        }
+        comma |= c == ',';
+        blank |= c == ' ';
+        digit |= c >= '0' && c <= '9';
+      }
+      boolean startsWithDigit = Character.isDigit(cell.charAt(0));
+      return !(comma && (digit || cell.charAt(cell.length() - 1) == ','))
+          && !(startsWithDigit && blank);
+    }
+  }
+}

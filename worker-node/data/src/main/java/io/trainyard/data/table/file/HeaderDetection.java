@@ -1,0 +1,57 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.data.table.cell.CellKind;
+import java.util.List;
+
+/** Decides whether the first row of a table has the names of its columns. */
+final class HeaderDetection {
+  /** Where a column has numbers, the first row shows more than where it has words. */
+  private static final int CLEAR_VOTE = 3;
+
+  private static final int MIN_COUNTED_CELLS = 3;
+
+  private HeaderDetection() {}
+
+  /**
+   * @param others the rows after the first, with a cell for each column
+   */
+  static boolean isHeader(List<String> first, List<List<String>> others) {
+    if (countsUp(first)) {
+      return others.isEmpty() || !countsUp(others.get(0));
+    }
+    int votes = 0;
+    for (int column = 0; column < first.size(); column++) {
+      votes += vote(first.get(column), column, others);
+    }
+    return votes > 0;
+  }
+
+  /** Programs that know no names write 0, 1, 2, or years. */
+  private static boolean countsUp(List<String> row) {
+    List<String> numbers = row.stream().filter(cell -> cell.matches("\\d{1,9}")).toList();
+    for (int i = 1; i < numbers.size(); i++) {
+      if (Integer.parseInt(numbers.get(i)) != Integer.parseInt(numbers.get(i - 1)) + 1) {
+        return false;
+      }
+    }
+    return numbers.size() >= MIN_COUNTED_CELLS
+        && row.stream().noneMatch(cell -> cell.matches(".*\\d.*") && !numbers.contains(cell));
+  }
+
+  /** Positive if the cell looks like a name, negative if it looks like the column's values. */
+  private static int vote(String cell, int column, List<List<String>> others) {
+    CellKind kind = CellKind.of(cell);
+    if (kind == CellKind.EMPTY || kind == CellKind.GAP) {
+      return 0;
+    }
+    if (kind.isMeasured()) {
+      return -CLEAR_VOTE;
+    }
+    long measured =
+        others.stream().filter(row -> CellKind.of(row.get(column)).isMeasured()).count();
+    if (2 * measured > others.size()) {
+      return CLEAR_VOTE;
+    }
+    return others.stream().anyMatch(row -> row.get(column).equals(cell)) ? -1 : 1;
+  }
+}

@@ -1,0 +1,76 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.data.table.cell.WordIndex;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Where the table starts in a file and which columns it has.
+ *
+ * @param rowsBefore rows before the data: titles, comments, empty lines, the header, and units
+ *     below it
+ * @param notes how many of them have text that does not belong to the table
+ * @param header whether the first row has the names of the columns
+ * @param names of all columns; without a header their numbers, counted from 1
+ * @param unnamed columns that the header does not name
+ * @param numeric columns whose first cells are numbers
+ */
+public record TableLayout(
+    Dialect dialect,
+    int rowsBefore,
+    int notes,
+    boolean header,
+    List<String> names,
+    BitSet unnamed,
+    BitSet numeric) {
+  public TableLayout {
+    names = List.copyOf(names);
+  }
+
+  public int width() {
+    return names.size();
+  }
+
+  /**
+   * Finds columns by name, whatever their order, their letter case and the marks between their
+   * words; -1 stands for a missing one.
+   */
+  public int[] find(List<String> wanted) {
+    WordIndex own = WordIndex.of(names);
+    int[] found = wanted.stream().mapToInt(own::find).toArray();
+    BitSet taken =
+        IntStream.of(found)
+            .filter(column -> column >= 0)
+            .collect(BitSet::new, BitSet::set, BitSet::or);
+    Map<String, Integer> others = new HashMap<>();
+    for (int column = 0; column < names.size(); column++) {
+      if (!taken.get(column)) {
+        others.merge(withoutMarks(names.get(column)), column, (first, second) -> -1);
+      }
+    }
+    for (int i = 0; i < found.length; i++) {
+      found[i] = found[i] < 0 ? others.getOrDefault(withoutMarks(wanted.get(i)), -1) : found[i];
+    }
+    return found;
+  }
+
+  /** Programs write bill_length, bill.length or BillLength for Bill length. */
+  private static String withoutMarks(String name) {
+    String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");
+    return letters.isEmpty() ? name : letters;
+  }
+
+  /** The character between two cells. */
+  public String delimiter() {
+    return String.valueOf(dialect.delimiter());
+  }
+
+  /** Whether semicolons separate the cells, as where commas separate decimals. */
+  public boolean hasSemicolons() {
+    return dialect.delimiter() == ';';
+  }
+}

@@ -1,0 +1,132 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The text of a table file, whatever its format. It can be read several times. Closing it deletes
+ * what was unpacked. Not thread-safe.
+ */
+public final class TableText implements Closeable {
+  private static final int HEAD_LINES = 300;
+  private static final int HEAD_CHARACTERS = 4 << 20;
+  private static final int HEAD_BYTES = 4096;
+
+  private final String name;
+  private final ConvertedFile file;
+  private final TextEncoding encoding;
+  private @Nullable String head;
+  private boolean headComplete;
+
+  private TableText(String name, ConvertedFile file, TextEncoding encoding) {
+    this.name = name;
+    this.file = file;
+    this.encoding = encoding;
+  }
+
+  /**
+   * Opens a file and converts it if it is no text.
+   *
+   * @param folder for the text of compressed files and spreadsheets
+   * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET that says what the file
+   *     is, if it is no table
+   */
+  public static TableText open(DatasetFile file, Path folder) throws IOException {
+    ConvertedFile converted = ConvertedFile.of(file, folder);
+    try {
+      byte[] start;
+      try (InputStream in = Files.newInputStream(converted.path())) {
+        start = in.readNBytes(HEAD_BYTES);
+      }
+      if (converted.delimiter() == null) {
+        OtherFormat.refuse(file.name(), start);
+      }
+      return new TableText(
+          file.name(), converted, TextEncoding.detect(file.name(), converted.path()));
+    } catch (IOException | RuntimeException e) {
+      converted.close();
+      throw e;
+    }
+  }
+
+  /** The name of the file for messages. */
+  public String name() {
+    return name;
+  }
+
+  /** What people should know about the way the file was read, one sentence each. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(file.warnings());
+    if (encoding.doubt() != null) {
+      warnings.add(encoding.doubt());
+    }
+    return warnings;
+  }
+
+  /** The character between the cells, if the format fixes it, as that of a workbook does. */
+  public @Nullable Character delimiter() {
+    return file.delimiter();
+  }
+
+  /** Whether rows end with their last cell that is not empty, as in spreadsheets. */
+  boolean omitsEmptyCells() {
+    return file.delimiter() != null;
+  }
+
+  Reader reader() throws IOException {
+    InputStream in = Files.newInputStream(file.path());
+    in.skipNBytes(encoding.markBytes());
+    return new InputStreamReader(in, encoding.charset());
+  }
+
+  /** The first lines; the last of them may be cut off. */
+  String head() throws IOException {
+    if (head == null) {
+      head = readHead();
+      if (head.isBlank()) {
+        throw DatasetErrors.invalidFile(name + " is empty.")
+            .withReason(ReasonCode.FILE_EMPTY, name);
+      }
+    }
+    return head;
+  }
+
+  /** Whether the first lines are the whole text. */
+  boolean isHeadComplete() {
+    return headComplete;
+  }
+
+  private String readHead() throws IOException {
+    StringBuilder text = new StringBuilder();
+    char[] buffer = new char[1 << 14];
+    int lines = 0;
+    try (Reader in = reader()) {
+      int read = in.read(buffer);
+      while (read >= 0 && lines < HEAD_LINES && text.length() < HEAD_CHARACTERS) {
+        text.append(buffer, 0, read);
+        for (int i = 0; i < read; i++) {
+          lines += buffer[i] == '\n' || buffer[i] == '\r' ? 1 : 0;
+        }
+        read = in.read(buffer);
+      }
+      headComplete = read < 0;
+    }
+    return text.toString();
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,127 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.SystemFiles;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ArchiveContent;
+import io.trainyard.data.archive.ZipDirectorySize;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.format.ConversionLimits;
+import io.trainyard.data.table.format.ExcelWorkbook;
+import io.trainyard.data.table.format.OpenDocumentSheet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/** Finds the table in a zip archive, which may also be a spreadsheet or another document. */
+final class ZippedTable {
+  private static final long MAX_DIRECTORY_BYTES = 1 << 20;
+
+  private ZippedTable() {}
+
+  static ConvertedFile convert(DatasetFile file, Path folder) throws IOException {
+    if (ZipDirectorySize.of(file.path()).orElse(0) > MAX_DIRECTORY_BYTES) {
+      throw DatasetErrors.invalidFile(file.name() + " has too many entries for a table.");
+    }
+    // Names may be in any code page; those that are marked as UTF-8 are still read as such.
+    try (ZipFile zip = new ZipFile(file.path().toFile(), StandardCharsets.ISO_8859_1)) {
+      refuseDocuments(file.name(), zip);
+      if (zip.getEntry(ExcelWorkbook.PART) != null) {
+        return convertSheet(file.name(), zip, folder, ExcelWorkbook::convert);
+      }
+      if (zip.getEntry("mimetype") != null && zip.getEntry("content.xml") != null) {
+        return convertSheet(file.name(), zip, folder, OpenDocumentSheet::convert);
+      }
+      ZipEntry table = findTable(file.name(), zip);
+      ConvertedFile.checkSize(file.name(), table.getSize());
+      try (InputStream in = zip.getInputStream(table)) {
+        return ConvertedFile.unpack(file.name(), in, folder);
+      }
+    } catch (ZipException e) {
+      throw DatasetErrors.invalidFile(file.name() + " is damaged or cut off.", e)
+          .withReason(ReasonCode.FILE_DAMAGED, file.name());
+    }
+  }
+
+  /** Writes a sheet to a text file and returns what people should know about it. */
+  private interface SheetConversion {
+    List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
+        throws IOException;
+  }
+
+  private static ConvertedFile convertSheet(
+      String name, ZipFile zip, Path folder, SheetConversion conversion) throws IOException {
+    Path text = Files.createTempFile(folder, "table-", ".txt");
+    try {
+      return new ConvertedFile(
+          text, ',', true, conversion.convert(name, zip, ConvertedFile.LIMITS, text));
+    } catch (IOException | RuntimeException e) {
+      Files.deleteIfExists(text);
+      throw e;
+    }
+  }
+
+  private static void refuseDocuments(String name, ZipFile zip) {
+    if (zip.getEntry("word/document.xml") != null) {
+      throw OtherFormat.refusal(name, "a Word document");
+    }
+    if (zip.getEntry("xl/workbook.bin") != null) {
+      throw OtherFormat.refusal(name, "a binary Excel workbook");
+    }
+    if (zip.getEntry("Index/Document.iwa") != null || zip.getEntry("Index.zip") != null) {
+      throw OtherFormat.refusal(name, "a document of Apple Numbers or Pages");
+    }
+    if (zip.getEntry("ppt/presentation.xml") != null) {
+      throw OtherFormat.refusal(name, "a presentation");
+    }
+  }
+
+  private static ZipEntry findTable(String name, ZipFile zip) {
+    List<? extends ZipEntry> files = zip.stream().filter(ZippedTable::isOwnFile).toList();
+    List<String> archives =
+        files.stream().map(ZipEntry::getName).filter(ArchiveContent::isArchive).toList();
+    String first = archives.isEmpty() ? "" : Words.printable(archives.get(0));
+    ArchiveContent.fault(name, files.size(), archives.size(), first)
+        .ifPresent(
+            sentence -> {
+              throw DatasetErrors.invalidFile(sentence)
+                  .withReason(
+                      files.isEmpty() ? ReasonCode.FILE_EMPTY : ReasonCode.FILE_PACKED, name);
+            });
+    List<? extends ZipEntry> tables =
+        files.size() == 1 ? files : files.stream().filter(ZippedTable::isTable).toList();
+    if (tables.size() == 1) {
+      return tables.get(0);
+    }
+    if (tables.isEmpty()) {
+      throw DatasetErrors.invalidFile(name + " holds no table.")
+          .withReason(ReasonCode.NO_ROWS, name);
+    }
+    String names =
+        tables.stream()
+            .limit(3)
+            .map(entry -> Words.printable(entry.getName()))
+            .collect(Collectors.joining(", "));
+    throw DatasetErrors.invalidFile(
+            "%s holds %d tables, such as %s. Unpack it and choose one."
+                .formatted(name, tables.size(), names))
+        .withReason(ReasonCode.SEVERAL_TABLES, name);
+  }
+
+  private static boolean isOwnFile(ZipEntry entry) {
+    return !entry.isDirectory() && !SystemFiles.isSystemPath(entry.getName());
+  }
+
+  private static boolean isTable(ZipEntry entry) {
+    return entry.getName().toLowerCase(Locale.ROOT).matches(".*\\.(csv|tsv|tab|data|arff)");
+  }
+}

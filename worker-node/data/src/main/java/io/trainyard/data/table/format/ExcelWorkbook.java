@@ -1,0 +1,160 @@
+package io.trainyard.data.table.format;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipFile;
+
+/** A workbook of Excel (.xlsx). Its texts are in memory, its cells are not. */
+public final class ExcelWorkbook {
+  public static final String PART = "xl/workbook.xml";
+  private static final int MAX_TEXT_CHARACTERS = 100_000_000;
+
+  private final String name;
+  private final ZipFile zip;
+  private final ConversionLimits limits;
+  private final List<Sheet> sheets = new ArrayList<>();
+  private final List<String> texts = new ArrayList<>();
+  private boolean from1904;
+
+  private record Sheet(String title, String relation) {}
+
+  private ExcelWorkbook(String name, ZipFile zip, ConversionLimits limits) {
+    this.name = name;
+    this.zip = zip;
+    this.limits = limits;
+  }
+
+  /**
+   * Writes the first visible sheet that has a table as text.
+   *
+   * @return what people should know, one sentence each
+   */
+  public static List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
+      throws IOException {
+    return new ExcelWorkbook(name, zip, limits).convert(file);
+  }
+
+  private List<String> convert(Path file) throws IOException {
+    readSheets();
+    readTexts();
+    Map<String, String> parts = readRelations();
+    ExcelFormats formats = ExcelFormats.read(name, zip, limits, from1904);
+    for (Sheet sheet : sheets) {
+      if (writeSheet(parts.getOrDefault(sheet.relation(), ""), formats, file)) {
+        return sheets.size() == 1
+            ? List.of()
+            : List.of(
+                ImportNote.ONE_SHEET.sentence(sheets.size(), name, Words.printable(sheet.title())));
+      }
+    }
+    throw DatasetErrors.invalidFile(name + " has no sheet with a header and rows.")
+        .withReason(ReasonCode.NO_ROWS, name);
+  }
+
+  private void readSheets() throws IOException {
+    try (SheetXml xml = SheetXml.open(name, zip, PART, limits)) {
+      while (xml.next()) {
+        if (xml.starts("workbookPr")) {
+          from1904 = xml.attribute("date1904").matches("1|true");
+        } else if (xml.starts("sheet") && !xml.attribute("state").endsWith("idden")) {
+          sheets.add(new Sheet(xml.attribute("name"), xml.attribute("id")));
+        }
+      }
+    }
+  }
+
+  private Map<String, String> readRelations() throws IOException {
+    Map<String, String> parts = new HashMap<>();
+    try (SheetXml xml = SheetXml.open(name, zip, "xl/_rels/workbook.xml.rels", limits)) {
+      while (xml.next()) {
+        if (xml.starts("Relationship")) {
+          String target = xml.attribute("Target");
+          parts.put(
+              xml.attribute("Id"), target.startsWith("/") ? target.substring(1) : "xl/" + target);
+        }
+      }
+    }
+    return parts;
+  }
+
+  private void readTexts() throws IOException {
+    if (zip.getEntry("xl/sharedStrings.xml") == null) {
+      return;
+    }
+    long characters = 0;
+    try (SheetXml xml = SheetXml.open(name, zip, "xl/sharedStrings.xml", limits)) {
+      while (xml.next()) {
+        if (xml.starts("si")) {
+          texts.add(xml.text("rPh"));
+          characters += texts.get(texts.size() - 1).length() + 20;
+          if (characters > MAX_TEXT_CHARACTERS) {
+            throw DatasetErrors.invalidFile(name + " has too much text. Save the table as CSV.");
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns false if the sheet has no table. */
+  private boolean writeSheet(String part, ExcelFormats formats, Path file) throws IOException {
+    try (SheetXml xml = SheetXml.open(name, zip, part, limits);
+        CommaTextWriter out = new CommaTextWriter(name, file, limits)) {
+      int column = -1;
+      while (xml.next()) {
+        if (xml.starts("c")) {
+          String place = xml.attribute("r");
+          column = place.isEmpty() ? column + 1 : column(place);
+          out.cell(column, readCell(xml, formats));
+        } else if (xml.ends("row")) {
+          out.endRow();
+          column = -1;
+        }
+      }
+      return out.hasTable();
+    }
+  }
+
+  /** The column of a place such as AB12, counted from 0. */
+  private static int column(String place) {
+    int column = 0;
+    for (int i = 0; i < place.length() && Character.isLetter(place.charAt(i)); i++) {
+      column = Math.min(1 << 20, column * 26 + Character.toUpperCase(place.charAt(i)) - 'A' + 1);
+    }
+    return column - 1;
+  }
+
+  private String readCell(SheetXml xml, ExcelFormats formats) {
+    String type = xml.attribute("t");
+    String format = xml.attribute("s");
+    String value = "";
+    while (xml.next() && !xml.ends("c")) {
+      if (xml.starts("v") || xml.starts("is")) {
+        value = xml.text("rPh");
+      }
+    }
+    return switch (type) {
+      case "s" -> sharedText(value);
+      case "b" -> value.equals("1") ? "TRUE" : "FALSE";
+      case "e" -> "";
+      case "", "n" -> value.isEmpty() ? "" : formats.text(value, format);
+      default -> value;
+    };
+  }
+
+  private String sharedText(String index) {
+    try {
+      return texts.get(Integer.parseInt(index));
+    } catch (NumberFormatException | IndexOutOfBoundsException e) {
+      throw DatasetErrors.invalidFile(name + " is a damaged workbook.", e)
+          .withReason(ReasonCode.FILE_DAMAGED, name);
+    }
+  }
+}

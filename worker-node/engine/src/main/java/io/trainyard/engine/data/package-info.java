@@ -1,5 +1,0 @@
-/** A dataset's path to the network: chunks, splits, shuffling and batches. */
-@NullMarked
-package io.trainyard.engine.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.trainyard.engine.picture.file;
-
-/**
- * A decoded picture. Its file may have more pixels than were decoded.
- *
- * @param width width in the file, after the picture was turned upright
- * @param height height in the file, after the picture was turned upright
- */
-public record DecodedPicture(RgbPixels pixels, int width, int height) {}

@@ -1,8 +1,0 @@
-/**
- * Reads archives of pictures: what their folders, tables and file names say about splits and
- * classes.
- */
-@NullMarked
-package io.trainyard.engine.picture.folder;
-
-import org.jspecify.annotations.NullMarked;

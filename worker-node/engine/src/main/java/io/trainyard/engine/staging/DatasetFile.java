@@ -1,6 +1,0 @@
-package io.trainyard.engine.staging;
-
-import java.nio.file.Path;
-
-/** An uploaded file and the uploader's name for it, made safe for display. */
-public record DatasetFile(Path path, String name) {}

@@ -1,5 +1,0 @@
-/** Shared by the readers of all formats: items staged on disk, class names, and invalid items. */
-@NullMarked
-package io.trainyard.engine.staging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Columns of a table: what their cells have in common, and what becomes of each column. A column is
- * judged by all its cells, not by the first ones.
- */
-@NullMarked
-package io.trainyard.engine.table.column;
-
-import org.jspecify.annotations.NullMarked;

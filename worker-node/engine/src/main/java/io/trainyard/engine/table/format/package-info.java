@@ -1,5 +1,0 @@
-/** Formats that are converted to text with commas: workbooks of Excel, LibreOffice, and Weka. */
-@NullMarked
-package io.trainyard.engine.table.format;
-
-import org.jspecify.annotations.NullMarked;
