@@ -1,35 +1,37 @@
 package io.trainyard.client.compare;
 
+import io.trainyard.contract.score.ScoreMetric;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.OptionalDouble;
-import java.util.function.DoubleBinaryOperator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of a metric's finite values over a run.
  *
- * @param best the lowest loss or the highest accuracy
+ * @param best the best value, such as the lowest loss
  */
 public record Curve(double best, double last, double min, double max) {
 
-  /** Summarises a loss, of which lower values are better; null without finite values. */
+  /** Summarises a loss; null without finite values. */
   public static @Nullable Curve ofLoss(Collection<Double> values) {
-    return of(values, Math::min);
+    return of(ScoreMetric.LOSS, values);
   }
 
-  /** Summarises an accuracy, of which higher values are better; null without finite values. */
+  /** Summarises an accuracy; null without finite values. */
   public static @Nullable Curve ofAccuracy(Collection<Double> values) {
-    return of(values, Math::max);
+    return of(ScoreMetric.ACCURACY, values);
   }
 
-  private static @Nullable Curve of(Collection<Double> values, DoubleBinaryOperator better) {
+  /** Summarises values of any metric; null without finite values. */
+  public static @Nullable Curve of(ScoreMetric metric, Collection<Double> values) {
     double[] finite = values.stream().filter(Double::isFinite).mapToDouble(v -> v).toArray();
-    OptionalDouble best = java.util.Arrays.stream(finite).reduce(better);
+    Optional<Double> best = Arrays.stream(finite).boxed().min(metric.bestFirst());
     if (best.isEmpty()) {
       return null;
     }
-    double min = java.util.Arrays.stream(finite).min().orElseThrow();
-    double max = java.util.Arrays.stream(finite).max().orElseThrow();
-    return new Curve(best.getAsDouble(), finite[finite.length - 1], min, max);
+    double min = Arrays.stream(finite).min().orElseThrow();
+    double max = Arrays.stream(finite).max().orElseThrow();
+    return new Curve(best.get(), finite[finite.length - 1], min, max);
   }
 }

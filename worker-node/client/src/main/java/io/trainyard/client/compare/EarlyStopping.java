@@ -7,7 +7,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises runs that stopped because their validation accuracy no longer improved. */
+/** Recognises runs that stopped because their validation score no longer improved. */
 public final class EarlyStopping {
   private EarlyStopping() {}
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,10 +89,12 @@ public record Outcome(
         Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
         Curve.ofLoss(
             epochs.stream().map(Metric.Epoch::validationLoss).filter(Objects::nonNull).toList()),
-        Curve.ofAccuracy(
+        Curve.of(
+            run.scoreMetric(),
             epochs.stream()
-                .map(Metric.Epoch::validationAccuracy)
+                .map(Metric.Epoch::validationScore)
                 .filter(Objects::nonNull)
+                .map(Score::value)
                 .toList()),
         result == null ? null : result.testAccuracy(),
         result == null ? null : result.testLoss(),
@@ -111,5 +115,19 @@ public record Outcome(
     Instant from = run.startedAt();
     Instant to = run.endedAt();
     return from == null || to == null ? null : Duration.between(from, to).toMillis() / 1000.0;
+  }
+
+  public @Nullable Score testScore() {
+    return Score.ofAccuracy(testAccuracy);
+  }
+
+  /** The score on the validation split after each epoch. */
+  public @Nullable Curve validationScores() {
+    return validationAccuracy;
+  }
+
+  /** What the scores of this run measure. */
+  public ScoreMetric scoreMetric() {
+    return ScoreMetric.ACCURACY;
   }
 }

@@ -10,6 +10,8 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.Trial;
@@ -263,7 +265,11 @@ public sealed interface JournalEvent {
       int epoch,
       double validationAccuracy,
       double validationLoss)
-      implements OwnerEvent {}
+      implements OwnerEvent {
+    public Score validationScore() {
+      return ScoreMetric.ACCURACY.of(validationAccuracy);
+    }
+  }
 
   /**
    * A user has submitted a search.

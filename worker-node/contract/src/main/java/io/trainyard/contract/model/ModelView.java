@@ -2,6 +2,8 @@ package io.trainyard.contract.model;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,5 +32,9 @@ public record ModelView(
     List<String> labels) {
   public ModelView {
     labels = List.copyOf(labels);
+  }
+
+  public Score testScore() {
+    return ScoreMetric.ACCURACY.of(testAccuracy);
   }
 }

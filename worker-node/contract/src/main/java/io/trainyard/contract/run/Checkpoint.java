@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.score.Score;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,4 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Checkpoint(
-    String blobId, long bytes, int epoch, long iteration, @Nullable Double validationAccuracy) {}
+    String blobId, long bytes, int epoch, long iteration, @Nullable Double validationAccuracy) {
+  public @Nullable Score validationScore() {
+    return Score.ofAccuracy(validationAccuracy);
+  }
+}

@@ -1,6 +1,8 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -130,5 +132,13 @@ public record RunResult(
         seconds,
         workers,
         bestEpoch);
+  }
+
+  public @Nullable Score validationScore() {
+    return Score.ofAccuracy(validationAccuracy);
+  }
+
+  public Score testScore() {
+    return ScoreMetric.ACCURACY.of(testAccuracy);
   }
 }

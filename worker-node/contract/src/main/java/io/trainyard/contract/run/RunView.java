@@ -2,6 +2,8 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.Trial;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +75,16 @@ public record RunView(
     tags = List.copyOf(tags);
     steering = List.copyOf(steering);
     attempts = List.copyOf(attempts);
+  }
+
+  /** What the scores of this run measure. */
+  public ScoreMetric scoreMetric() {
+    return ScoreMetric.ACCURACY;
+  }
+
+  /** Null until the run has succeeded. */
+  public @Nullable Score testScore() {
+    return result == null ? null : result.testScore();
   }
 
   /** How many epochs have begun. Steering cannot reduce the number of epochs below it. */

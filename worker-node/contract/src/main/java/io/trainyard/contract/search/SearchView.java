@@ -3,6 +3,8 @@ package io.trainyard.contract.search;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -77,5 +79,14 @@ public record SearchView(
     return Stream.concat(limit.stream(), trials.stream())
         .min(Comparator.naturalOrder())
         .filter(left -> !left.isNegative());
+  }
+
+  public @Nullable Score bestScore() {
+    return Score.ofAccuracy(bestAccuracy);
+  }
+
+  /** What the search optimises. */
+  public ScoreMetric scoreMetric() {
+    return ScoreMetric.ACCURACY;
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.contract.search;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.Score;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,5 +45,9 @@ public record TrialView(
       @Nullable Double validationAccuracy,
       @Nullable Double testAccuracy) {
     this(number, runId, state, reason, settings, epochs, validationAccuracy, testAccuracy, null);
+  }
+
+  public @Nullable Score validationScore() {
+    return Score.ofAccuracy(validationAccuracy);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Score;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,10 @@ public sealed interface Metric {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerLoad load,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunWorkers contributions)
       implements Metric {
+
+    public @Nullable Score trainingScore() {
+      return Score.ofAccuracy(accuracy);
+    }
 
     /** A metric without contributions. */
     public Iteration(
@@ -212,6 +217,11 @@ public sealed interface Metric {
       double imagesPerSecond,
       Instant at)
       implements Metric {
+
+    public @Nullable Score validationScore() {
+      return Score.ofAccuracy(validationAccuracy);
+    }
+
     @Override
     public Metric ofRun(String other) {
       return new Epoch(

@@ -1,0 +1,45 @@
+package io.trainyard.contract.score;
+
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How good a model is on some items. Code that compares, sorts or shows results uses this type, so
+ * it need not know the metric. Released records keep their fields for the accuracy, and offer each
+ * as a score, too.
+ */
+public record Score(ScoreMetric metric, double value) {
+  /** Scores of different metrics cannot be compared, so they are grouped. Null comes last. */
+  public static final Comparator<@Nullable Score> BEST_FIRST =
+      Comparator.nullsLast(
+          Comparator.comparing(Score::metric)
+              .thenComparing(
+                  (one, other) -> one.metric.bestFirst().compare(one.value, other.value)));
+
+  /** The score in a released field for the accuracy that may be null. */
+  public static @Nullable Score ofAccuracy(@Nullable Double accuracy) {
+    return accuracy == null ? null : ScoreMetric.ACCURACY.of(accuracy);
+  }
+
+  /** The value for such a field; null without a score, and for another metric. */
+  public static @Nullable Double accuracyOf(@Nullable Score score) {
+    return score == null || score.metric != ScoreMetric.ACCURACY ? null : score.value;
+  }
+
+  /** The value for a released field that cannot be null; 0 for another metric. */
+  public double accuracyOrZero() {
+    return metric == ScoreMetric.ACCURACY ? value : 0;
+  }
+
+  /**
+   * False if both are equally good.
+   *
+   * @throws IllegalArgumentException if the other score has another metric
+   */
+  public boolean isBetterThan(Score other) {
+    if (metric != other.metric) {
+      throw new IllegalArgumentException(metric + " cannot be compared with " + other.metric);
+    }
+    return metric.bestFirst().compare(value, other.value) < 0;
+  }
+}

@@ -1,0 +1,41 @@
+package io.trainyard.contract.score;
+
+import java.util.Comparator;
+import java.util.Locale;
+
+/** What a {@link Score} measures, and in which direction it improves. */
+public enum ScoreMetric {
+  /** The share of items whose class a model recognises. */
+  ACCURACY(Comparator.reverseOrder(), true),
+  /** The mean of what the training minimises. */
+  LOSS(Comparator.naturalOrder(), false);
+
+  @SuppressWarnings("ImmutableEnumChecker") // Both comparators have no state.
+  private final Comparator<Double> bestFirst;
+
+  private final boolean share;
+
+  ScoreMetric(Comparator<Double> bestFirst, boolean share) {
+    this.bestFirst = bestFirst;
+    this.share = share;
+  }
+
+  public Score of(double value) {
+    return new Score(this, value);
+  }
+
+  /** Orders values of this metric. */
+  public Comparator<Double> bestFirst() {
+    return bestFirst;
+  }
+
+  /** Whether the values are shares from 0 to 1. Other values have no upper limit. */
+  public boolean isShare() {
+    return share;
+  }
+
+  /** The name in English sentences, and the key of its texts in other languages. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
