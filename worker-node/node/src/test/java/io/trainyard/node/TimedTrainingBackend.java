@@ -5,6 +5,7 @@ import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
@@ -65,7 +66,7 @@ final class TimedTrainingBackend implements TrainingBackend, AutoCloseable {
         return;
       }
       epoch.incrementAndGet();
-      listener.epochValidated(epoch.get(), accuracy(), 1);
+      listener.epochValidated(epoch.get(), ScoreMetric.ACCURACY.of(accuracy()), 1);
       if (epoch.get() < epochs()) {
         thread.after(EPOCH, this::finishEpoch);
       } else {

@@ -58,7 +58,7 @@ final class ModelReadme {
     ItemShape item = layout.itemShape();
     return TEXT.formatted(
         layout.model(),
-        layout.classes(),
+        layout.target().outputs(),
         item,
         item.pictureChannels() > 0
             ? "the pixels of a PNG file in "

@@ -1,7 +1,6 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +29,9 @@ final class NativeBatchArrays {
 
   INDArray targets(Batch batch) {
     Pair pair = pair(batch.items());
-    float[] oneHot = pair.oneHot();
-    Arrays.fill(oneHot, 0);
-    for (int i = 0; i < batch.items(); i++) {
-      oneHot[i * layout.classes() + batch.labels()[i]] = 1;
-    }
-    ((FloatPointer) pair.targets().data().pointer()).put(oneHot, 0, oneHot.length);
+    float[] answers = pair.answers();
+    layout.target().encode(batch, answers);
+    ((FloatPointer) pair.targets().data().pointer()).put(answers, 0, answers.length);
     return pair.targets();
   }
 
@@ -67,10 +63,11 @@ final class NativeBatchArrays {
     }
     return new Pair(
         Nd4j.createUninitialized(DataType.FLOAT, shape, 'c'),
-        Nd4j.createUninitialized(DataType.FLOAT, new long[] {items, layout.classes()}, 'c'),
-        new float[items * layout.classes()]);
+        Nd4j.createUninitialized(
+            DataType.FLOAT, new long[] {items, layout.target().outputs()}, 'c'),
+        new float[items * layout.target().outputs()]);
   }
 
   @SuppressWarnings("ArrayRecordComponent")
-  private record Pair(INDArray features, INDArray targets, float[] oneHot) {}
+  private record Pair(INDArray features, INDArray targets, float[] answers) {}
 }

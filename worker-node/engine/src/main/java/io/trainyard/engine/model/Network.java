@@ -2,10 +2,12 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.kernel.SimdConvolutions;
+import io.trainyard.engine.targets.MeasuringLoss;
 import io.trainyard.simd.SimdWarmUp;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -111,7 +113,7 @@ public final class Network implements LearningNetwork {
    * @param weights one for each class
    */
   public void setClassWeights(float[] weights) {
-    checkLength("classes", weights.length, layout.classes());
+    checkLength("classes", weights.length, layout.target().outputs());
     setLoss(Nd4j.createFromArray(weights));
   }
 
@@ -122,12 +124,11 @@ public final class Network implements LearningNetwork {
     loss = next;
   }
 
-  /**
-   * The share of the items of a recent batch that the network classified correctly before it
-   * learned them; NaN before the first batch.
-   */
-  public double trainingAccuracy() {
-    return loss == null ? Double.NaN : loss.accuracy();
+  /** The score of a recent batch before the network learned it; null before the first batch. */
+  public @Nullable Score trainingScore() {
+    return loss == null || Double.isNaN(loss.accuracy())
+        ? null
+        : layout.target().metric().of(loss.accuracy());
   }
 
   public long parameterCount() {

@@ -8,13 +8,11 @@ import java.util.List;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.inputs.InputType;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.api.buffer.DataType;
-import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
-/** The networks as DL4J configurations: float32, softmax with cross-entropy. */
+/** The networks as DL4J configurations, in float32. */
 public final class NetworkConfiguration {
   private NetworkConfiguration() {}
 
@@ -41,13 +39,7 @@ public final class NetworkConfiguration {
                 hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())));
     layout.architecture().addTo(hidden, layout.itemShape());
     return layers
-        .layer(
-            hidden
-                .withUnits(new OutputLayer.Builder(LossFunction.MCXENT))
-                .nOut(layout.classes())
-                .weightInit(WeightInit.XAVIER)
-                .activation(Activation.SOFTMAX)
-                .build())
+        .layer(hidden.withUnits(layout.target().outputLayer()).build())
         .setInputType(inputType(layout))
         .build();
   }

@@ -7,16 +7,17 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
+import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Describes the items that a network takes and the sizes of its layers. Needs no native library.
- *
- * @param classes number of classes, 2 to 1000
+ * Describes the items that a network takes, what it predicts, and the sizes of its layers. Needs no
+ * native library.
  */
 public record NetworkLayout(
-    ModelType model, ItemShape itemShape, int classes, NetworkArchitecture architecture) {
+    ModelType model, ItemShape itemShape, Target target, NetworkArchitecture architecture) {
   public static final int MAX_CLASSES = 1000;
 
   /** The largest network that a file may describe. */
@@ -55,7 +56,7 @@ public record NetworkLayout(
             reason -> {
               throw new UnsupportedShapeException(model, item, reason);
             });
-    NetworkLayout layout = new NetworkLayout(model, item, classes, architecture);
+    NetworkLayout layout = new NetworkLayout(model, item, new Classes(classes), architecture);
     if (layout.parameters() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
           model,
@@ -109,7 +110,7 @@ public record NetworkLayout(
 
   /** The number of trainable parameters. */
   public long parameters() {
-    return architecture.parameters(itemShape, classes);
+    return architecture.parameters(itemShape, target.outputs());
   }
 
   /** For each input of the network, the index of the item's number that it takes. */

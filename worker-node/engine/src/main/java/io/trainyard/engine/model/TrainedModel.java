@@ -131,7 +131,7 @@ public final class TrainedModel {
       batch.add(blank);
     }
     float[] flat = network.predict(batch);
-    int classes = network.layout().classes();
+    int classes = network.layout().target().outputs();
     for (int i = 0; i < items.size(); i++) {
       into[first + i] = Arrays.copyOfRange(flat, i * classes, (i + 1) * classes);
     }

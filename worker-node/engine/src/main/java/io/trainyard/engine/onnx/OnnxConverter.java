@@ -36,7 +36,8 @@ final class OnnxConverter {
             model.values(),
             items);
     graph.output("label", labels(graph, provenance, probabilities), TensorType.STRING, List.of());
-    graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(layout.classes()));
+    graph.output(
+        "probabilities", probabilities, TensorType.FLOAT, List.of(layout.target().outputs()));
     return graph.toModel(provenance.versions().trainyard(), metadata(provenance));
   }
 

@@ -1,23 +1,25 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.score.Score;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.StoredScore;
 import java.util.Optional;
 
-/** The epoch with the highest accuracy on the validation split; the lower loss breaks a tie. */
-public record BestEpoch(int epoch, double accuracy, double loss) {
+/** The epoch with the best score on the validation split; the lower loss breaks a tie. */
+public record BestEpoch(int epoch, @StoredScore Score score, double loss) {
   public BestEpoch {
-    if (epoch < 1 || !(accuracy >= 0 && accuracy <= 1) || !Double.isFinite(loss)) {
+    if (epoch < 1 || score == null || !Double.isFinite(loss)) {
       throw new IllegalArgumentException(
-          "epoch " + epoch + " with an accuracy of " + accuracy + " and a loss of " + loss);
+          "epoch " + epoch + " with " + score + " and a loss of " + loss);
     }
   }
 
-  static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult score) {
-    BestEpoch now = new BestEpoch(epoch, score.accuracy(), score.loss());
-    return before
-        .filter(
-            best ->
-                best.accuracy > now.accuracy
-                    || (best.accuracy == now.accuracy && best.loss <= now.loss))
-        .orElse(now);
+  static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult result) {
+    BestEpoch now = new BestEpoch(epoch, result.score(), result.loss());
+    return before.filter(best -> !now.isBetterThan(best)).orElse(now);
+  }
+
+  private boolean isBetterThan(BestEpoch other) {
+    return score.isBetterThan(other.score) || (score.equals(other.score) && loss < other.loss);
   }
 }

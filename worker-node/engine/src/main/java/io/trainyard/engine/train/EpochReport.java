@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
 
 /**

@@ -4,6 +4,8 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.Evaluator;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -29,7 +31,7 @@ final class SplitEvaluator {
   /** Returns the result, or empty if the training was stopped. */
   Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase) throws IOException {
     listener.phaseStarted(phase);
-    EvaluationResultBuilder results = new EvaluationResultBuilder(network.layout().classes());
+    Evaluator results = network.layout().target().newEvaluator();
     try (ItemStream stream = split.inOrder()) {
       while (timer.time(phase, () -> stream.next(batch))) {
         if (stopSignal.isStopRequested()) {
@@ -39,6 +41,6 @@ final class SplitEvaluator {
         listener.stepDone(phase);
       }
     }
-    return Optional.of(results.build());
+    return Optional.of(results.result());
   }
 }

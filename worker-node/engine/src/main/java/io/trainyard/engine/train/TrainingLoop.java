@@ -4,6 +4,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.targets.EvaluationResult;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -147,7 +148,9 @@ final class TrainingLoop implements RunningTraining {
     int planned = hyperparameters().epochs();
     if (epochsDone < planned) {
       int improvement = Objects.requireNonNull(validations.lastImprovement());
-      listener.stoppedEarly(new EarlyStopReport(epochsDone, planned, iteration, improvement));
+      listener.stoppedEarly(
+          new EarlyStopReport(
+              epochsDone, planned, iteration, improvement, job.layout().target().metric()));
     }
     FloatArray best = validations.bestParameters();
     boolean isLast = validations.kept().filter(epoch -> epoch.epoch() < epochsDone).isEmpty();
@@ -173,7 +176,7 @@ final class TrainingLoop implements RunningTraining {
     if (test.isEmpty()) {
       return new TrainingOutcome.Stopped(this);
     }
-    if (test.get().isDiverged()) {
+    if (test.get().hasDiverged()) {
       return new TrainingOutcome.Diverged(iteration, test.get().loss());
     }
     return new TrainingOutcome.Finished(
@@ -209,7 +212,7 @@ final class TrainingLoop implements RunningTraining {
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
-      if (result.get().isDiverged()) {
+      if (result.get().hasDiverged()) {
         return Optional.of(new TrainingOutcome.Diverged(iteration, result.get().loss()));
       }
     }
@@ -337,7 +340,7 @@ final class TrainingLoop implements RunningTraining {
               total,
               batch.loss(),
               throughput.finishInterval(),
-              network.trainingAccuracy()));
+              network.trainingScore()));
     }
   }
 

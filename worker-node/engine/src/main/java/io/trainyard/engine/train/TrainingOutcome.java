@@ -4,6 +4,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.EvaluationResult;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,6 +3,7 @@ package io.trainyard.engine.train;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.targets.EvaluationResult;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param best the best epoch so far
  * @param applied the last steering of each hyperparameter that the network has learned with
  * @param workers each change of the number of workers; empty if it was always one
- * @param lastImprovement the epoch in which the validation accuracy last rose; null unless the
+ * @param lastImprovement the epoch in which the validation score last improved; null unless the
  *     training can stop early
  */
 public record TrainingProgress(

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class ValidationHistory {
   void add(int epoch, EvaluationResult result, Network network) {
     if (patience > 0
         && (lastImprovement == null
-            || best.filter(before -> before.accuracy() >= result.accuracy()).isEmpty())) {
+            || best.map(before -> result.score().isBetterThan(before.score())).orElse(true))) {
       lastImprovement = epoch;
     }
     BestEpoch now = BestEpoch.better(best, epoch, result);
@@ -63,7 +64,7 @@ final class ValidationHistory {
     return bestParameters == null ? Optional.empty() : best;
   }
 
-  /** The epoch in which the accuracy has last risen; null without patience. */
+  /** The epoch in which the score has last improved; null without patience. */
   @Nullable Integer lastImprovement() {
     return lastImprovement;
   }

@@ -90,7 +90,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private boolean weighClasses(BooleanSupplier stopped) throws IOException {
     if (!classesWeighed && ClassWeights.isBalanced(network)) {
       Optional<float[]> weights =
-          ClassWeights.balanced(training, network.layout().classes(), stopped);
+          ClassWeights.balanced(training, network.layout().target().outputs(), stopped);
       weights.ifPresent(network::setClassWeights);
       classesWeighed = weights.isPresent();
       return classesWeighed;

@@ -52,7 +52,7 @@ class SimdConvolutionsTest {
       Batch batch = RandomBatches.batch(fast, items, stock.iteration());
       assertThat(fast.learnWithSimd(batch)).isCloseTo(stock.learn(batch), within(1e-4));
       assertClose(fast.state().updater().toArray(), stock.state().updater().toArray(), 2e-5f);
-      assertThat(fast.trainingAccuracy()).isEqualTo(stock.trainingAccuracy());
+      assertThat(fast.trainingScore()).isEqualTo(stock.trainingScore());
       assertThat(fast.iteration()).isEqualTo(stock.iteration());
     }
     Batch batch = RandomBatches.batch(fast, 5, 9);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.synthetic.SyntheticDigits;
@@ -32,7 +33,12 @@ class BestNetworkTest {
     assertThat(recorder.epochs).hasSize(finished.epochs());
     assertThat(recorder.stops)
         .containsExactly(
-            new EarlyStopReport(finished.epochs(), EPOCHS, finished.iteration(), lastImprovement));
+            new EarlyStopReport(
+                finished.epochs(),
+                EPOCHS,
+                finished.iteration(),
+                lastImprovement,
+                ScoreMetric.ACCURACY));
     assertThat(recorder.epochs.get(finished.epochs() - 2).epochs()).isEqualTo(EPOCHS);
     assertThat(recorder.epochs.get(finished.epochs() - 1).epochs()).isEqualTo(finished.epochs());
   }
@@ -54,7 +60,8 @@ class BestNetworkTest {
     BestEpoch best = finished.best().orElseThrow();
     assertThat(best.epoch()).as("the data must make this test useful").isLessThan(EPOCHS);
     assertThat(recorder.epochs)
-        .allMatch(epoch -> epoch.validation().orElseThrow().accuracy() <= best.accuracy());
+        .allMatch(
+            epoch -> epoch.validation().orElseThrow().score().value() <= best.score().value());
     assertThat(finished.network().parameters())
         .isEqualTo(recorder.parameters.get(best.epoch() - 1))
         .isNotEqualTo(recorder.parameters.get(EPOCHS - 1));
@@ -85,7 +92,7 @@ class BestNetworkTest {
     double highest = -1;
     int epoch = 0;
     for (EpochReport report : recorder.epochs) {
-      double accuracy = report.validation().orElseThrow().accuracy();
+      double accuracy = report.validation().orElseThrow().score().value();
       epoch = accuracy > highest ? report.epoch() : epoch;
       highest = Math.max(highest, accuracy);
     }

@@ -14,6 +14,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.EvaluationResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -45,7 +46,7 @@ class MnistIT {
           train(model, mnist.training(), test, Hyperparameters.defaultsOf(model));
 
       assertThat(score.items()).isEqualTo(10_000);
-      assertThat(1 - score.accuracy()).isLessThan(1.35 * (1 - model.mnistAccuracy()));
+      assertThat(1 - score.score().value()).isLessThan(1.35 * (1 - model.mnistAccuracy()));
     }
   }
 
@@ -59,7 +60,7 @@ class MnistIT {
             new SyntheticDigits(2_000, 2),
             new Hyperparameters(3, 64, 0.002, 42));
 
-    assertThat(score.accuracy()).isBetween(0.95, 0.9999);
+    assertThat(score.score().value()).isBetween(0.95, 0.9999);
   }
 
   @Test
@@ -84,7 +85,7 @@ class MnistIT {
             new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
     LOG.atWarn()
         .addKeyValue("model", model)
-        .addKeyValue("accuracy", finished.test().accuracy())
+        .addKeyValue("accuracy", finished.test().score().value())
         .addKeyValue("imagesPerSecond", Math.round(finished.imagesPerSecond()))
         .addKeyValue("seconds", finished.phaseTimes())
         .log("trained");

@@ -200,7 +200,7 @@ class ParallelTrainingTest {
 
     TrainingOutcome.Finished finished = train(job, helpers(job, 8, Behaviour.TAKES_NOTHING));
 
-    assertThat(finished.test().accuracy()).isGreaterThan(0.9);
+    assertThat(finished.test().score().value()).isGreaterThan(0.9);
   }
 
   private TrainingOutcome.Finished train(TrainingJob job, HelperWorkers helpers)

@@ -12,6 +12,9 @@ import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.Evaluator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,14 +87,14 @@ class SettingsEffectTest {
   }
 
   private EvaluationResult evaluate(Network network) throws IOException {
-    EvaluationResultBuilder result = new EvaluationResultBuilder(10);
+    Evaluator result = new Classes(10).newEvaluator();
     Batch batch = network.newBatch(256);
     try (ItemStream items = held.inOrder()) {
       while (items.next(batch)) {
         result.add(batch, network.predict(batch));
       }
     }
-    return result.build();
+    return result.result();
   }
 
   private TrainingOutcome.Finished train(

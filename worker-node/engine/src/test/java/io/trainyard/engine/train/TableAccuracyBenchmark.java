@@ -122,7 +122,7 @@ final class TableAccuracyBenchmark {
             ChunkedSplits.inMemory(rows, rows(folds, fold, true)));
     TrainingOutcome outcome =
         new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
-    return ((TrainingOutcome.Finished) outcome).test().accuracy();
+    return ((TrainingOutcome.Finished) outcome).test().score().value();
   }
 
   private static PrimitiveIterator.OfLong rows(int[] folds, int fold, boolean tested) {

@@ -7,6 +7,7 @@ import io.trainyard.contract.journal.JournalEvent.SteerApplied;
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.score.Score;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -210,7 +211,7 @@ final class AttemptController implements TrainingSessionListener {
   }
 
   @Override
-  public void epochValidated(int epoch, double accuracy, double loss) {
+  public void epochValidated(int epoch, Score score, double loss) {
     executor.execute(
         () ->
             appender.append(
@@ -219,7 +220,7 @@ final class AttemptController implements TrainingSessionListener {
                     ownership.attempt(),
                     ownership.owner(),
                     epoch,
-                    accuracy,
+                    score.accuracyOrZero(),
                     loss),
                 registry -> ownership.isReportWanted(registry, epoch),
                 registry -> {}));

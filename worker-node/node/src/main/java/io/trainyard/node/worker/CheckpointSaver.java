@@ -4,12 +4,13 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.score.Score;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.CheckpointSchedule;
 import io.trainyard.engine.checkpoint.InvalidCheckpointException;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.train.EvaluationResult;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -149,9 +149,9 @@ final class CheckpointSaver {
 
   private static Checkpoint of(
       TrainingProgress progress, String blobId, long bytes, boolean epochEnded) {
-    @Nullable Double accuracy =
-        epochEnded ? progress.validation().map(EvaluationResult::accuracy).orElse(null) : null;
+    Score score =
+        epochEnded ? progress.validation().map(EvaluationResult::score).orElse(null) : null;
     int epoch = epochEnded ? progress.epochsDone() : progress.epochsDone() + 1;
-    return new Checkpoint(blobId, bytes, epoch, progress.iteration(), accuracy);
+    return new Checkpoint(blobId, bytes, epoch, progress.iteration(), Score.accuracyOf(score));
   }
 }

@@ -77,7 +77,7 @@ final class EngineTrainingListener implements TrainingListener {
     report
         .validation()
         .ifPresent(
-            score -> listener.epochValidated(report.epoch(), score.accuracy(), score.loss()));
+            result -> listener.epochValidated(report.epoch(), result.score(), result.loss()));
     reporter.info(
         String.format(
             Locale.ROOT,
@@ -87,9 +87,7 @@ final class EngineTrainingListener implements TrainingListener {
             report.trainLoss(),
             report
                 .validation()
-                .map(
-                    score ->
-                        String.format(Locale.ROOT, ", validation accuracy %.4f", score.accuracy()))
+                .map(result -> ", validation " + RunReporter.text(result.score()))
                 .orElse(""),
             report.imagesPerSecond()));
   }

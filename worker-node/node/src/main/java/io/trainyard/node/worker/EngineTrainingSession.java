@@ -337,8 +337,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
 
   private void logOutcome(SessionOutcome outcome) {
     if (outcome instanceof SessionOutcome.Finished finished) {
-      reporter.info(
-          String.format(Locale.ROOT, "test accuracy %.4f", finished.result().testAccuracy()));
+      reporter.info("test " + RunReporter.text(finished.result().testScore()));
     } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
       reporter.error(failure.error().message());
     } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {

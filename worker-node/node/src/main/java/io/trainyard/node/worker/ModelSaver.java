@@ -2,11 +2,12 @@ package io.trainyard.node.worker;
 
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.BestEpoch;
-import io.trainyard.engine.train.EvaluationResult;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
@@ -65,10 +66,11 @@ final class ModelSaver {
         finished.trainLoss(),
         finished
             .best()
-            .map(BestEpoch::accuracy)
-            .or(() -> finished.validation().map(EvaluationResult::accuracy))
+            .map(BestEpoch::score)
+            .or(() -> finished.validation().map(EvaluationResult::score))
+            .map(Score::accuracyOf)
             .orElse(null),
-        finished.test().accuracy(),
+        finished.test().score().accuracyOrZero(),
         finished.test().loss(),
         finished.test().confusion(),
         finished.imagesPerSecond(),

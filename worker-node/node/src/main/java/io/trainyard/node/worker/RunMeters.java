@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.score.Score;
 import io.trainyard.node.metrics.MetricNames;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,8 @@ final class RunMeters implements AutoCloseable {
     this.gauges =
         List.of(
             register(MetricNames.RUN_LOSS, tags, reporter, r -> orNaN(r.progress().loss())),
-            register(MetricNames.RUN_ACCURACY, tags, reporter, r -> orNaN(r.accuracy())),
+            register(
+                MetricNames.RUN_ACCURACY, tags, reporter, r -> orNaN(Score.accuracyOf(r.score()))),
             register(MetricNames.RUN_EPOCH, tags, reporter, r -> r.progress().epoch()),
             register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
   }

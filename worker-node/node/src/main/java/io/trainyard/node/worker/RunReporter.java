@@ -3,10 +3,11 @@ package io.trainyard.node.worker;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
-import io.trainyard.engine.train.EvaluationResult;
 import io.trainyard.engine.train.IterationReport;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.slf4j.event.Level;
 
 /**
  * Reports what an attempt does: metrics to Kafka, lines to the log, progress to the heartbeat.
- * Called by the training thread; any thread may call {@link #progress} and {@link #accuracy}.
+ * Called by the training thread; any thread may call {@link #progress} and {@link #score}.
  */
 final class RunReporter {
   private static final Logger LOG = LoggerFactory.getLogger("run");
@@ -40,7 +41,7 @@ final class RunReporter {
   private @Nullable RunWorkers unsentWorkers;
   private @Nullable CodedReason workerLimit;
   private volatile RunProgress progress;
-  private volatile @Nullable Double accuracy;
+  private volatile @Nullable Score score;
 
   RunReporter(
       AttemptSpec attemptSpec,
@@ -71,9 +72,9 @@ final class RunReporter {
     return progress;
   }
 
-  /** Validation accuracy after the last epoch, 0 to 1; null before the first validation. */
-  @Nullable Double accuracy() {
-    return accuracy;
+  /** Validation score after the last epoch; null before the first validation. */
+  @Nullable Score score() {
+    return score;
   }
 
   /** The attempt resumes from a checkpoint. */
@@ -160,7 +161,7 @@ final class RunReporter {
               report.imagesPerSecond(),
               clock.instant(),
               measured == null ? null : measured.count(),
-              rounded(report.accuracy()),
+              rounded(Score.accuracyOf(report.score())),
               load.measure(now),
               unsentWorkers));
       unsentWorkers = null;
@@ -168,12 +169,17 @@ final class RunReporter {
   }
 
   /** Enough for a chart; all digits would make each metric longer. */
-  private static @Nullable Double rounded(double accuracy) {
-    return Double.isNaN(accuracy) ? null : Math.round(accuracy * 1e4) / 1e4;
+  private static @Nullable Double rounded(@Nullable Double value) {
+    return value == null ? null : Math.round(value * 1e4) / 1e4;
+  }
+
+  /** For the log, such as {@code accuracy 0.9871}. */
+  static String text(Score score) {
+    return String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
   }
 
   void epochDone(EpochReport report) {
-    accuracy = report.validation().map(EvaluationResult::accuracy).orElse(null);
+    score = report.validation().map(EvaluationResult::score).orElse(null);
     metrics.accept(
         new Metric.Epoch(
             attemptSpec.runId(),
@@ -185,7 +191,7 @@ final class RunReporter {
             report.iteration(),
             report.trainLoss(),
             report.validation().map(EvaluationResult::loss).orElse(null),
-            accuracy,
+            Score.accuracyOf(score),
             report.seconds(),
             report.imagesPerSecond(),
             clock.instant()));
@@ -205,10 +211,11 @@ final class RunReporter {
     info(
         String.format(
             Locale.ROOT,
-            "stopped early after epoch %d of %d: the validation accuracy has not improved since"
+            "stopped early after epoch %d of %d: the validation %s has not improved since"
                 + " epoch %d",
             stop.epoch(),
             stop.planned(),
+            stop.metric().word(),
             stop.lastImprovement()));
   }
 

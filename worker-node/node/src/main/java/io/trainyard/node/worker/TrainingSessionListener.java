@@ -4,6 +4,7 @@ import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 
 /** Receives the events of a training. Thread-safe; never blocks. */
 public interface TrainingSessionListener {
@@ -29,10 +30,9 @@ public interface TrainingSessionListener {
    * An epoch was validated. Called before a checkpoint of this epoch is saved; a resumed training
    * may call it again for the same epoch, with the same result.
    *
-   * @param accuracy from 0 to 1
    * @param loss mean cross-entropy over the validation split
    */
-  void epochValidated(int epoch, double accuracy, double loss);
+  void epochValidated(int epoch, Score score, double loss);
 
   /** A checkpoint was stored and verified. */
   void checkpointSaved(Checkpoint checkpoint);

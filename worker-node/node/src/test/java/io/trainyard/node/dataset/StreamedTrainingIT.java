@@ -116,6 +116,6 @@ class StreamedTrainingIT {
     TrainingOutcome outcome =
         new Trainer(System::nanoTime).train(job, new TrainingListener() {}, () -> false);
     assertThat(outcome).isInstanceOf(TrainingOutcome.Finished.class);
-    return ((TrainingOutcome.Finished) outcome).test().accuracy();
+    return ((TrainingOutcome.Finished) outcome).test().score().value();
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.train.Round;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
@@ -230,7 +231,7 @@ final class SeededTrainingSession implements TrainingSession {
     }
     boolean epochEnds = isEpochsEnd();
     if (epochEnds) {
-      listener.epochValidated(epochsDone(), validationAccuracy(), 1);
+      listener.epochValidated(epochsDone(), ScoreMetric.ACCURACY.of(validationAccuracy()), 1);
     }
     if (!saving && (epochEnds || before / SAVE_EVERY < now.iteration() / SAVE_EVERY)) {
       save(epochEnds);

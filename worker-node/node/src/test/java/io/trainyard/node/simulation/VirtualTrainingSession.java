@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -144,7 +145,8 @@ public final class VirtualTrainingSession implements TrainingSession {
       steps++;
       if (iteration % settings.iterationsPerEpoch() == 0) {
         int epoch = (int) (iteration / settings.iterationsPerEpoch());
-        listener.epochValidated(epoch, (double) iteration / (total + iteration), 1);
+        listener.epochValidated(
+            epoch, ScoreMetric.ACCURACY.of((double) iteration / (total + iteration)), 1);
       }
       if (iteration % settings.saveEvery() == 0 && storing == 0 && iteration > saved) {
         store(iteration);

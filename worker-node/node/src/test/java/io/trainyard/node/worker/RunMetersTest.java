@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
-import io.trainyard.engine.train.EvaluationResult;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunScenario;
@@ -16,7 +17,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunMetersTest {
-  private static final EvaluationResult VALIDATED = new EvaluationResult(100, 0.9, 0.4, List.of());
+  private static final EvaluationResult VALIDATED =
+      new EvaluationResult(100, ScoreMetric.ACCURACY.of(0.9), 0.4, List.of());
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AttemptSpec attemptSpec =
@@ -29,7 +31,8 @@ class RunMetersTest {
     try (RunMeters runMeters = new RunMeters(registry, attemptSpec, reporter)) {
       assertThat(value(MetricNames.RUN_LOSS)).isNaN();
       assertThat(value(MetricNames.RUN_ACCURACY)).isNaN();
-      reporter.iterationDone(new IterationReport(1, 3, 10, 100, 0.5, 2000, 0.5));
+      reporter.iterationDone(
+          new IterationReport(1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5)));
       reporter.epochDone(new EpochReport(1, 3, 10, 0.5, Optional.of(VALIDATED), 1, 2000));
 
       assertThat(value(MetricNames.RUN_LOSS)).isEqualTo(0.5);
@@ -43,7 +46,8 @@ class RunMetersTest {
   @Test
   void speedIsZeroUnlessTheRunIsTraining() {
     try (RunMeters runMeters = new RunMeters(registry, attemptSpec, reporter)) {
-      reporter.iterationDone(new IterationReport(1, 3, 10, 100, 0.5, 2000, 0.5));
+      reporter.iterationDone(
+          new IterationReport(1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5)));
       reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
       assertThat(value(MetricNames.RUN_SPEED)).isZero();
@@ -52,10 +56,11 @@ class RunMetersTest {
 
   @Test
   void progressOfARunThatStoppedEarlyIsComplete() {
-    reporter.iterationDone(new IterationReport(7, 20, 700, 2_000, 0.5, 2000, 0.5));
+    reporter.iterationDone(
+        new IterationReport(7, 20, 700, 2_000, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5)));
     reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
-    reporter.stoppedEarly(new EarlyStopReport(7, 20, 705, 4));
+    reporter.stoppedEarly(new EarlyStopReport(7, 20, 705, 4, ScoreMetric.ACCURACY));
 
     RunProgress progress = reporter.progress();
     assertThat(List.of(progress.epoch(), progress.epochs())).containsExactly(7, 7);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.run.RunScenario;
@@ -79,6 +80,14 @@ class RunReporterTest {
   }
 
   private void report(long iteration, double accuracy) {
-    reporter.iterationDone(new IterationReport(1, 1, iteration, 100, 0.5, 2_000, accuracy));
+    reporter.iterationDone(
+        new IterationReport(
+            1,
+            1,
+            iteration,
+            100,
+            0.5,
+            2_000,
+            Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy)));
   }
 }

@@ -12,6 +12,7 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
@@ -194,7 +195,7 @@ class SteeringReplayIT {
     }
 
     @Override
-    public void epochValidated(int epoch, double accuracy, double loss) {
+    public void epochValidated(int epoch, Score score, double loss) {
       assertThat(epoch).isPositive();
     }
 

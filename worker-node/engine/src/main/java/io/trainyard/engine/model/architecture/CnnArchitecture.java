@@ -45,7 +45,7 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
   }
 
   @Override
-  public long parameters(ItemShape item, int classes) {
+  public long parameters(ItemShape item, int outputs) {
     long sum = 0;
     long channels = inputFormat().shape(item).get(0);
     long rows = item.length(0);
@@ -56,7 +56,7 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
       rows = (rows - 2) / 2;
       columns = (columns - 2) / 2;
     }
-    return sum + MlpArchitecture.parameters(channels * rows * columns, units, classes);
+    return sum + MlpArchitecture.parameters(channels * rows * columns, units, outputs);
   }
 
   @Override

@@ -15,14 +15,14 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   }
 
   @Override
-  public long parameters(ItemShape item, int classes) {
+  public long parameters(ItemShape item, int outputs) {
     long sum = 0;
     long inputs = inputFormat().shape(item).get(0);
     for (int size : units) {
       sum += 4 * (inputs + size + 1) * size;
       inputs = size;
     }
-    return sum + (inputs + 1) * classes;
+    return sum + (inputs + 1) * outputs;
   }
 
   /** Each layer gives the next one its units of all steps; the last one only those at the end. */

@@ -12,19 +12,19 @@ record MlpArchitecture(List<Integer> units) implements NetworkArchitecture {
   }
 
   @Override
-  public long parameters(ItemShape item, int classes) {
-    return parameters(item.size(), units, classes);
+  public long parameters(ItemShape item, int outputs) {
+    return parameters(item.size(), units, outputs);
   }
 
   /** The parameters of dense layers and an output layer after this number of inputs. */
-  static long parameters(long inputs, List<Integer> units, int classes) {
+  static long parameters(long inputs, List<Integer> units, int outputs) {
     long sum = 0;
     long before = inputs;
     for (int size : units) {
       sum += (before + 1) * size;
       before = size;
     }
-    return sum + (before + 1) * classes;
+    return sum + (before + 1) * outputs;
   }
 
   /**

@@ -28,7 +28,7 @@ public interface NetworkArchitecture {
   }
 
   /** The number of trainable parameters, with those of the output layer. */
-  long parameters(ItemShape item, int classes);
+  long parameters(ItemShape item, int outputs);
 
   void addTo(HiddenLayers layers, ItemShape item);
 

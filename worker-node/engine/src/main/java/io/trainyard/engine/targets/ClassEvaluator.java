@@ -1,12 +1,13 @@
-package io.trainyard.engine.train;
+package io.trainyard.engine.targets;
 
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Builds an evaluation result batch by batch. Not thread-safe. */
-final class EvaluationResultBuilder {
+/** Counts which class the network takes each item for. Not thread-safe. */
+final class ClassEvaluator implements Evaluator {
   /** Keeps the loss finite if the actual class has probability 0. */
   private static final double MIN_PROBABILITY = 1e-10;
 
@@ -15,17 +16,13 @@ final class EvaluationResultBuilder {
   private double loss;
   private long items;
 
-  EvaluationResultBuilder(int classes) {
+  ClassEvaluator(int classes) {
     this.classes = classes;
     this.confusion = new int[classes][classes];
   }
 
-  /**
-   * Adds the predictions for a batch.
-   *
-   * @param probabilities one value per class for each item, item by item
-   */
-  void add(Batch batch, float[] probabilities) {
+  @Override
+  public void add(Batch batch, float[] probabilities) {
     for (int item = 0; item < batch.items(); item++) {
       int actual = batch.labels()[item];
       int first = item * classes;
@@ -35,7 +32,8 @@ final class EvaluationResultBuilder {
     }
   }
 
-  EvaluationResult build() {
+  @Override
+  public EvaluationResult result() {
     long right = 0;
     for (int i = 0; i < classes; i++) {
       right += confusion[i][i];
@@ -45,7 +43,10 @@ final class EvaluationResultBuilder {
             .map(row -> Arrays.stream(row).boxed().collect(Collectors.toList()))
             .collect(Collectors.toList());
     return new EvaluationResult(
-        items, items == 0 ? 0 : (double) right / items, items == 0 ? 0 : loss / items, rows);
+        items,
+        ScoreMetric.ACCURACY.of(items == 0 ? 0 : (double) right / items),
+        items == 0 ? 0 : loss / items,
+        rows);
   }
 
   private int mostProbableClass(float[] probabilities, int first) {

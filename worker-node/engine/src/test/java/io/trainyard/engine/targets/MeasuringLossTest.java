@@ -1,4 +1,4 @@
-package io.trainyard.engine.model;
+package io.trainyard.engine.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.trainyard.engine.model;
+package io.trainyard.engine.targets;
 
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.activations.IActivation;
@@ -11,7 +11,7 @@ import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
  * their answers anyway, so this needs no second pass. Not thread-safe.
  */
 @SuppressWarnings("overrides") // DL4J's own
-final class MeasuringLoss extends LossMCXENT {
+public final class MeasuringLoss extends LossMCXENT {
   private static final long serialVersionUID = 1L;
 
   /** Small data has few batches. */
@@ -22,12 +22,12 @@ final class MeasuringLoss extends LossMCXENT {
   private long batches;
   private double accuracy = Double.NaN;
 
-  MeasuringLoss(@Nullable INDArray classWeights) {
+  public MeasuringLoss(@Nullable INDArray classWeights) {
     super(classWeights);
   }
 
   /** The accuracy of the last measured batch, 0 to 1; NaN before the first. */
-  double accuracy() {
+  public double accuracy() {
     return accuracy;
   }
 

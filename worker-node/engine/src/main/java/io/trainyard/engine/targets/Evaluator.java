@@ -1,0 +1,13 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.data.item.Batch;
+
+/** Compares the answers of a network with the labels, batch by batch. Not thread-safe. */
+public interface Evaluator {
+  /**
+   * @param answers {@link Target#outputs} numbers for each item, item by item
+   */
+  void add(Batch batch, float[] answers);
+
+  EvaluationResult result();
+}

@@ -1,0 +1,8 @@
+/**
+ * What a network predicts, with everything that depends on it. The name is plural because builds
+ * and Git treat every folder named target as Maven's output.
+ */
+@NullMarked
+package io.trainyard.engine.targets;
+
+import org.jspecify.annotations.NullMarked;
