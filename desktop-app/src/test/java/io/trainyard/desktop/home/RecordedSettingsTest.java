@@ -36,7 +36,7 @@ class RecordedSettingsTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9.]+")
+  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9][0-9a-z.-]+")
   void write() throws IOException {
     Path folder = Files.createDirectories(ALL.resolve(System.getProperty("recorded.write")));
     Files.writeString(folder.resolve("desktop.json"), Json.pretty(WRITTEN) + "\n");

@@ -39,7 +39,7 @@ class RecordedClusterFileTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9.]+")
+  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9][0-9a-z.-]+")
   void write() throws IOException {
     Path set = Files.createDirectories(ALL.resolve(System.getProperty("recorded.write")));
     Files.writeString(set.resolve("cluster.json"), Json.pretty(WRITTEN) + "\n");

@@ -33,7 +33,7 @@ class RecordedDataTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9.]+")
+  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9][0-9a-z.-]+")
   void write() throws IOException {
     TwoClusters clusters = new TwoClusters();
     clusters.addSucceededRun(RUN, null);
