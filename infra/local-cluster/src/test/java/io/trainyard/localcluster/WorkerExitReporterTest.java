@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WorkerExitReporterTest {
   private static final Service WORKER = new Service(ServiceKind.WORKER, 2);
 
-  private final CommandTestCluster master = new CommandTestCluster();
+  private final StubServer master = new StubServer();
   private final List<WorkerExit> reports = new CopyOnWriteArrayList<>();
 
   @AfterEach
@@ -77,7 +76,7 @@ class WorkerExitReporterTest {
     if (reports.size() == 1) {
       exchange.close();
     } else {
-      CommandTestCluster.json(exchange, reports.size() == 2 ? 503 : 200, Map.of());
+      StubServer.json(exchange, reports.size() == 2 ? 503 : 200, Map.of());
     }
   }
 }

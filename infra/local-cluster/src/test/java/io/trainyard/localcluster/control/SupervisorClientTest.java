@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.StubServer;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
@@ -55,12 +55,12 @@ class SupervisorClientTest {
   @Test
   void repeatsARequestWithoutAnAnswer() throws Exception {
     AtomicInteger calls = new AtomicInteger();
-    try (CommandTestCluster supervisor = new CommandTestCluster()) {
+    try (StubServer supervisor = new StubServer()) {
       supervisor.on(
           "/status",
           exchange -> {
             if (calls.incrementAndGet() > 1) {
-              CommandTestCluster.json(exchange, 200, STATUS);
+              StubServer.json(exchange, 200, STATUS);
             }
           });
       TrainyardHome home = homeWithSupervisorAt(supervisor.address().getPort());

@@ -5,6 +5,8 @@ import io.trainyard.data.item.Batch;
 /** Compares the answers of a network with the labels, batch by batch. Not thread-safe. */
 public interface Evaluator {
   /**
+   * Adds the answers for a batch.
+   *
    * @param answers {@link Target#outputs} numbers for each item, item by item
    */
   void add(Batch batch, float[] answers);
