@@ -15,10 +15,9 @@
   <description>Networks, training, evaluation, and the files of models and checkpoints. The only module that uses DL4J.</description>
 
   <properties>
-    <!-- The kernels need the optimising compiler. -->
-    <test.jit/>
+    <test.jit>${test.simd}</test.jit>
     <!-- The same settings as for a worker process: see NativeRuntime. -->
-    <test.jvm>-XX:+UseSerialGC -Xmx1g --add-modules=jdk.incubator.vector -Dorg.bytedeco.javacpp.maxbytes=2g -Dorg.bytedeco.javacpp.maxphysicalbytes=0</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -Xmx1g -Dorg.bytedeco.javacpp.maxbytes=2g -Dorg.bytedeco.javacpp.maxphysicalbytes=0</test.jvm>
   </properties>
 
   <dependencyManagement>

@@ -122,6 +122,13 @@
   <build>
     <plugins>
       <plugin>
+        <!-- These tests train as a worker does. The unit tests only predict, with DL4J's own layers. -->
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>${test.simd} ${test.os} ${test.jvm}</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
     </plugins>

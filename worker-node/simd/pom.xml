@@ -12,15 +12,13 @@
 
   <artifactId>simd</artifactId>
   <name>Trainyard :: simd</name>
-  <description>Layers written with Java's Vector API.</description>
+  <description>Layers and optimizers written with Java's Vector API.</description>
 
   <properties>
     <!-- javac always warns about an incubator module, and has no switch for this warning. -->
     <compiler.warnings>-Xlint:all</compiler.warnings>
-    <test.jvm>-XX:+UseSerialGC --add-modules=jdk.incubator.vector</test.jvm>
     <test.forks>1</test.forks>
-    <!-- Vectors need the optimising compiler. -->
-    <test.jit/>
+    <test.jit>${test.simd}</test.jit>
   </properties>
 
   <dependencyManagement>
@@ -72,7 +70,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <argLine>${test.jvm} -XX:MaxVectorSize=16</argLine>
+              <argLine>${test.jit} ${test.jvm} -XX:MaxVectorSize=16</argLine>
               <reportNameSuffix>narrow</reportNameSuffix>
             </configuration>
           </execution>

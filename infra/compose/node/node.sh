@@ -55,14 +55,15 @@ flags=(
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"
-  -Dorg.eclipse.deeplearning4j.helpers.disable=false
+  -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:CompileCommand=quiet
+  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05
+  -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false
+  -XX:CompileCommand=dontinline,io.trainyard.simd.*::* --add-modules=jdk.incubator.vector
 )
 if [ "$role" = master ]; then
-  flags+=(-XX:TieredStopAtLevel=1 -Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)
+  flags+=(-Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)
 else
   flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m -Xmx640m -Dorg.bytedeco.javacpp.maxbytes=1536m)
-  flags+=(-XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:CompileCommand=quiet)
-  flags+=(-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05 --add-modules=jdk.incubator.vector)
 fi
 
 # shellcheck disable=SC2086 # may hold several flags

@@ -9,137 +9,109 @@ import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
 
 /**
- * Computes convolution, pooling and ReLU of one item in one pass, so that the output of the
- * convolution, which is four times as large as the result, is never stored. Not thread-safe.
+ * Computes convolution, pooling and ReLU of one item, a few windows at a time. So the output of the
+ * convolution, which is four times as large as the result, never leaves the processor's cache. Not
+ * thread-safe.
  */
 final class ConvolutionForward {
   /** The winner of an output that the ReLU has set to zero. */
   static final int NO_WINNER = PATCHES_IN_WINDOW;
 
-  /** Filters computed at once. With four patches, their sums fill half of 16 registers. */
-  static final int BLOCK = 2 * LANES;
+  /** Their patches fill whole tiles. */
+  private static final int WINDOWS_AT_ONCE = 27;
 
   private final ConvolutionShape shape;
+  private final int filters;
+  private final int patchRow;
+  private final int inputRow;
   private final int[] windowStarts;
-  private final int[] weightOrder;
   private final int[] patchStarts;
-
-  /** Copies of a window's patches: with one index for all, the JVM omits the bounds checks. */
-  private final float[][] patches;
-
-  /** For each block of filters, their weights by number of the patch, and then their biases. */
-  private final float[][] blocks;
-
-  private final float[] sums = new float[PATCHES_IN_WINDOW * BLOCK];
+  private final Panels weights = new Panels();
+  private final float[] biases;
+  private final Matrix patches;
+  private final Matrix sums;
 
   ConvolutionForward(ConvolutionShape shape) {
     this.shape = shape;
+    this.filters = shape.filters();
+    this.patchRow = shape.patchRow();
+    this.inputRow = shape.inputRow();
     this.windowStarts = shape.windowStarts();
-    this.weightOrder = shape.weightOrder();
     this.patchStarts = shape.patchStarts();
-    this.patches = new float[PATCHES_IN_WINDOW][shape.weights()];
-    this.blocks = new float[(shape.filters() - 1) / BLOCK + 1][(shape.weights() + 1) * BLOCK];
+    this.biases = new float[Matrix.roundUp(filters, LANES)];
+    this.patches = new Matrix().reserve(WINDOWS_AT_ONCE * PATCHES_IN_WINDOW, shape.weights());
+    this.sums = new Matrix().reserve(WINDOWS_AT_ONCE * PATCHES_IN_WINDOW, filters);
   }
 
   void load(float[] parameters, int from) {
-    for (int filter = 0; filter < shape.filters(); filter++) {
-      float[] block = blocks[filter / BLOCK];
-      int weights = from + shape.firstWeight(filter);
-      for (int i = 0; i < weightOrder.length; i++) {
-        block[i * BLOCK + filter % BLOCK] = parameters[weights + weightOrder[i]];
+    System.arraycopy(parameters, from, biases, 0, filters);
+    int[] order = shape.weightOrder();
+    Matrix byPatch = new Matrix().reserve(order.length, filters);
+    for (int i = 0; i < order.length; i++) {
+      float[] row = byPatch.row(i);
+      int first = from + shape.firstWeight(0) + order[i];
+      for (int filter = 0; filter < filters; filter++) {
+        row[filter] = parameters[first + filter * order.length];
       }
-      block[weightOrder.length * BLOCK + filter % BLOCK] = parameters[from + filter];
     }
+    weights.pack(byPatch.whole(), order.length, filters);
   }
 
   /**
-   * Both results need room for {@link #BLOCK} more numbers than the shape has outputs.
+   * Both results need room for a vector more than the shape has outputs.
    *
    * @param winners receives for each output which patch of its window had the maximum, 0 to 3, or
    *     {@link #NO_WINNER}
    */
   void apply(float[] input, float[] output, float[] winners) {
-    // What the last block writes beyond the last filter is overwritten by the next window.
-    for (int window = 0; window < windowStarts.length; window++) {
-      for (int patch = 0; patch < PATCHES_IN_WINDOW; patch++) {
-        copyPatch(input, windowStarts[window] + patchStarts[patch], patches[patch]);
-      }
-      for (int block = 0; block < blocks.length; block++) {
-        convolve(blocks[block]);
-        pool(output, winners, window * shape.filters() + block * BLOCK);
-      }
-    }
-  }
-
-  private void copyPatch(float[] input, int start, float[] patch) {
-    int length = shape.patchRow();
-    for (int row = 0; row < SIDE; row++) {
-      int from = start + row * shape.inputRow();
-      if (length == SIDE) {
-        // For the three numbers of a grey picture, a call would take longer.
-        patch[row * SIDE] = input[from];
-        patch[row * SIDE + 1] = input[from + 1];
-        patch[row * SIDE + 2] = input[from + 2];
-      } else {
-        System.arraycopy(input, from, patch, row * length, length);
+    float[][] rows = sums.rows();
+    for (int first = 0; first < windowStarts.length; first += WINDOWS_AT_ONCE) {
+      int windows = Math.min(WINDOWS_AT_ONCE, windowStarts.length - first);
+      copyPatches(input, first, windows * PATCHES_IN_WINDOW);
+      weights.multiply(patches.whole(), windows * PATCHES_IN_WINDOW, sums.whole(), false);
+      // What a window writes beyond its last filter is overwritten by the next one.
+      for (int window = 0; window < windows; window++) {
+        pool(rows, window * PATCHES_IN_WINDOW, output, winners, (first + window) * filters);
       }
     }
   }
 
-  /** Computes the sums of a block of filters for the four patches of a window. */
-  private void convolve(float[] block) {
-    float[] patch0 = patches[0];
-    float[] patch1 = patches[1];
-    float[] patch2 = patches[2];
-    float[] patch3 = patches[3];
-    FloatVector a0 = FloatVector.fromArray(FLOATS, block, patch0.length * BLOCK);
-    FloatVector b0 = FloatVector.fromArray(FLOATS, block, patch0.length * BLOCK + LANES);
-    FloatVector a1 = a0;
-    FloatVector b1 = b0;
-    FloatVector a2 = a0;
-    FloatVector b2 = b0;
-    FloatVector a3 = a0;
-    FloatVector b3 = b0;
-    for (int i = 0; i < patch0.length; i++) {
-      FloatVector a = FloatVector.fromArray(FLOATS, block, i * BLOCK);
-      FloatVector b = FloatVector.fromArray(FLOATS, block, i * BLOCK + LANES);
-      FloatVector x = FloatVector.broadcast(FLOATS, patch0[i]);
-      a0 = x.fma(a, a0);
-      b0 = x.fma(b, b0);
-      x = FloatVector.broadcast(FLOATS, patch1[i]);
-      a1 = x.fma(a, a1);
-      b1 = x.fma(b, b1);
-      x = FloatVector.broadcast(FLOATS, patch2[i]);
-      a2 = x.fma(a, a2);
-      b2 = x.fma(b, b2);
-      x = FloatVector.broadcast(FLOATS, patch3[i]);
-      a3 = x.fma(a, a3);
-      b3 = x.fma(b, b3);
+  private void copyPatches(float[] input, int firstWindow, int count) {
+    float[][] rows = patches.rows();
+    for (int i = 0; i < count; i++) {
+      float[] patch = rows[i];
+      int start =
+          windowStarts[firstWindow + i / PATCHES_IN_WINDOW] + patchStarts[i % PATCHES_IN_WINDOW];
+      for (int row = 0; row < SIDE; row++) {
+        int from = start + row * inputRow;
+        if (patchRow == SIDE) {
+          // For the three numbers of a grey picture, a call would take longer.
+          patch[row * SIDE] = input[from];
+          patch[row * SIDE + 1] = input[from + 1];
+          patch[row * SIDE + 2] = input[from + 2];
+        } else {
+          System.arraycopy(input, from, patch, row * patchRow, patchRow);
+        }
+      }
     }
-    a0.intoArray(sums, 0);
-    b0.intoArray(sums, LANES);
-    a1.intoArray(sums, BLOCK);
-    b1.intoArray(sums, BLOCK + LANES);
-    a2.intoArray(sums, 2 * BLOCK);
-    b2.intoArray(sums, 2 * BLOCK + LANES);
-    a3.intoArray(sums, 3 * BLOCK);
-    b3.intoArray(sums, 3 * BLOCK + LANES);
   }
 
   /** Of equal sums, the first wins. If all are NaN, so is the result: the training has diverged. */
-  private void pool(float[] output, float[] winners, int to) {
-    for (int lane = 0; lane < BLOCK; lane += LANES) {
-      FloatVector best = FloatVector.fromArray(FLOATS, sums, lane);
-      FloatVector winner = FloatVector.zero(FLOATS);
-      for (int patch = 1; patch < PATCHES_IN_WINDOW; patch++) {
-        FloatVector sum = FloatVector.fromArray(FLOATS, sums, patch * BLOCK + lane);
-        VectorMask<Float> greater = best.lt(sum);
-        best = best.blend(sum, greater);
-        winner = winner.blend((float) patch, greater);
-      }
-      VectorMask<Float> off = best.lt(Float.MIN_VALUE);
-      best.blend(0f, off).intoArray(output, to + lane);
-      winner.blend((float) NO_WINNER, off).intoArray(winners, to + lane);
+  private void pool(float[][] rows, int first, float[] output, float[] winners, int to) {
+    for (int filter = 0; filter < filters; filter += LANES) {
+      FloatVector best = FloatVector.fromArray(FLOATS, rows[first], filter);
+      FloatVector second = FloatVector.fromArray(FLOATS, rows[first + 1], filter);
+      FloatVector third = FloatVector.fromArray(FLOATS, rows[first + 2], filter);
+      FloatVector fourth = FloatVector.fromArray(FLOATS, rows[first + 3], filter);
+      FloatVector winner = FloatVector.zero(FLOATS).blend(1f, best.lt(second));
+      best = best.blend(second, best.lt(second));
+      winner = winner.blend(2f, best.lt(third));
+      best = best.blend(third, best.lt(third));
+      winner = winner.blend(3f, best.lt(fourth));
+      best = best.blend(fourth, best.lt(fourth)).add(FloatVector.fromArray(FLOATS, biases, filter));
+      VectorMask<Float> off = best.lt(Float.MIN_NORMAL);
+      best.blend(0f, off).intoArray(output, to + filter);
+      winner.blend((float) NO_WINNER, off).intoArray(winners, to + filter);
     }
   }
 }

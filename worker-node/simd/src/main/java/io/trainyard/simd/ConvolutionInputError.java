@@ -39,11 +39,14 @@ final class ConvolutionInputError {
    */
   void apply(float[] winners, float[] outputError, float[] inputError) {
     Arrays.fill(inputError, 0);
+    int filterDistance = weights.start(1);
     for (int window = 0; window < windowStarts.length; window++) {
       Arrays.fill(counts, 0);
       for (int filter = 0, i = window * filters; filter < filters; filter++, i++) {
         int winner = (int) winners[i];
-        filtersOfWinner[winner].set(counts[winner]++, weights.start(filter), outputError[i]);
+        int place = counts[winner]++;
+        filtersOfWinner[winner].starts[place] = filter * filterDistance;
+        filtersOfWinner[winner].factors[place] = outputError[i];
       }
       for (int patch = 0; patch < patchStarts.length; patch++) {
         int start = windowStarts[window] + patchStarts[patch];

@@ -4,155 +4,170 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Convolutions of 3x3 pixels, each followed by 2x2 max pooling and ReLU. One item at a time passes
- * all of them, so its numbers stay in the processor's cache. Not thread-safe.
+ * The convolutions of 3x3 pixels with which a network starts, each followed by 2x2 max pooling and
+ * ReLU. One item at a time passes all of them, so its numbers stay in the processor's cache.
  *
- * <p>Inputs, outputs and errors are ordered by item, channel, row, column. The parameters of each
+ * <p>Inputs, outputs and errors are ordered by channel, row, column. The parameters of each
  * convolution are its biases, then its weights by filter, channel, row, column.
  */
-public final class ConvolutionLayers {
+final class ConvolutionLayers implements Layer {
   /** Vectors are read and written whole, even at the end of an array. */
-  private static final int SLACK = Math.max(ConvolutionForward.BLOCK, WeightedPatches.STRIP);
+  private static final int SLACK = WeightedPatches.STRIP;
 
   /** The layers keep the parameters in several orders, with indexes between them. */
-  private static final int COPIES_OF_PARAMETERS = 5;
+  private static final int COPIES_OF_PARAMETERS = 7;
 
+  private final LayerParameters parameters;
   private final List<ConvolutionShape> shapes = new ArrayList<>();
 
-  /** Created by the first batch: layers that are never used take no memory. */
-  private final List<Layer> layers = new ArrayList<>();
+  // The first pass that needs them creates these: layers that are never used take no memory.
+  private final List<ConvolutionForward> forwards = new ArrayList<>();
+  private final List<Backward> backwards = new ArrayList<>();
+  private float[] values = new float[0];
 
-  /** The input of each item of the batch. Like the layers' lists, it grows to the largest batch. */
-  private final List<float[]> inputs = new ArrayList<>();
+  /** What the backward pass needs of each item. A prediction uses the first one for all items. */
+  private final List<Item> items = new ArrayList<>();
 
-  private static final class Layer {
-    final ConvolutionShape shape;
-    final int firstParameter;
-    final ConvolutionForward forward;
-    final ConvolutionGradient gradient;
-    final ConvolutionInputError inputError;
-    final List<float[]> inputs;
-    final List<float[]> outputs = new ArrayList<>();
-    final List<float[]> winners = new ArrayList<>();
-    final float[] outputError;
+  private final Matrix output = new Matrix();
 
-    Layer(ConvolutionShape shape, int firstParameter, List<float[]> inputs) {
-      this.shape = shape;
-      this.firstParameter = firstParameter;
-      this.forward = new ConvolutionForward(shape);
-      this.gradient = ConvolutionGradient.of(shape);
-      this.inputError = new ConvolutionInputError(shape);
-      this.inputs = inputs;
-      this.outputError = new float[shape.outputs() + SLACK];
-    }
-  }
+  /** The input of each convolution and the output of the last one, and the winners of each. */
+  private record Item(List<float[]> pictures, List<float[]> winners) {}
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Backward(
+      ConvolutionGradient gradient, ConvolutionInputError inputError, float[] outputError) {}
 
   /**
+   * @param picture its channels, rows and columns
    * @param filters of each convolution; at least one
    * @throws IllegalArgumentException if the items are too small for so many convolutions
    */
-  public ConvolutionLayers(int channels, int height, int width, List<Integer> filters) {
-    shapes.add(new ConvolutionShape(height, width, channels, filters.get(0)));
-    filters.stream()
-        .skip(1)
-        .forEach(count -> shapes.add(shapes.get(shapes.size() - 1).next(count)));
+  ConvolutionLayers(LayerParameters parameters, List<Integer> picture, List<Integer> filters) {
+    this.parameters = parameters;
+    shapes.add(
+        new ConvolutionShape(picture.get(1), picture.get(2), picture.get(0), filters.get(0)));
+    filters.stream().skip(1).forEach(count -> shapes.add(last().next(count)));
   }
 
+  @Override
   public int parameters() {
-    return shapes.stream().mapToInt(ConvolutionShape::parameters).sum();
+    return firstParameter(shapes.size());
   }
 
-  /** The number of inputs for each item. */
-  public int inputs() {
-    return shapes.get(0).inputs();
-  }
-
-  /** The number of outputs for each item. */
+  @Override
   public int outputs() {
-    return shapes.get(shapes.size() - 1).outputs();
+    return last().outputs();
   }
 
-  /** The heap that the layers need for a batch, and keep afterwards. */
-  public long bytes(long items) {
+  @Override
+  public long heapNumbers(int count) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputs()).sum();
-    // One item's errors take about as much as two more items.
-    long numbers = (items + 2) * (inputs() + results) + (long) COPIES_OF_PARAMETERS * parameters();
-    return Float.BYTES * numbers;
+    return count * (shapes.get(0).inputs() + results + outputs())
+        + results
+        + (long) COPIES_OF_PARAMETERS * parameters();
   }
 
-  /** Computes the output of a batch, and keeps what {@link #backward} needs. */
-  public void forward(float[] parameters, float[] input, int items, float[] output) {
-    makeRoom(items);
-    layers.forEach(layer -> layer.forward.load(parameters, layer.firstParameter));
+  @Override
+  public Matrix forward(Matrix input, Pass pass) {
+    loadParameters();
+    output.reserve(pass.items(), outputs());
     ConvolutionShape first = shapes.get(0);
-    int pixels = first.height() * first.width();
-    for (int item = 0; item < items; item++) {
-      transpose(input, item * first.inputs(), first.channels(), pixels, inputs.get(item), 0);
-      for (Layer layer : layers) {
-        layer.forward.apply(
-            layer.inputs.get(item), layer.outputs.get(item), layer.winners.get(item));
-      }
-      ConvolutionShape end = last().shape;
+    for (int index = 0; index < pass.items(); index++) {
+      Item item = item(pass.learning() ? index : 0);
       transpose(
-          last().outputs.get(item), 0, end.windows(), end.filters(), output, item * outputs());
+          input.row(index), first.channels(), first.height() * first.width(), item.pictures.get(0));
+      for (int i = 0; i < shapes.size(); i++) {
+        forwards.get(i).apply(item.pictures.get(i), item.pictures.get(i + 1), item.winners.get(i));
+      }
+      transpose(
+          item.pictures.get(shapes.size()), last().windows(), last().filters(), output.row(index));
     }
+    return output;
   }
 
-  /**
-   * Computes the gradient after {@link #forward} with the same parameters and items.
-   *
-   * @param gradient receives the sum over the items
-   */
-  public void backward(float[] parameters, float[] outputError, int items, float[] gradient) {
-    for (Layer layer : layers) {
-      layer.gradient.clear();
-      layer.inputError.load(parameters, layer.firstParameter);
+  @Override
+  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
+    startBackward();
+    for (int index = 0; index < pass.items(); index++) {
+      transpose(
+          error.row(index),
+          last().filters(),
+          last().windows(),
+          backwards.get(shapes.size() - 1).outputError);
+      backward(items.get(index));
     }
-    ConvolutionShape end = last().shape;
-    for (int item = 0; item < items; item++) {
-      transpose(outputError, item * outputs(), end.filters(), end.windows(), last().outputError, 0);
-      backward(item);
+    for (int i = 0; i < shapes.size(); i++) {
+      int biases = firstParameter(i);
+      int weights = biases + shapes.get(i).filters();
+      backwards.get(i).gradient.copyTo(values, biases);
+      gradient.accept(parameters.first() + biases, values, biases, weights - biases, false);
+      gradient.accept(
+          parameters.first() + weights, values, weights, firstParameter(i + 1) - weights, true);
     }
-    layers.forEach(layer -> layer.gradient.copyTo(gradient, layer.firstParameter));
+    return error;
   }
 
-  private void backward(int item) {
-    for (int i = layers.size() - 1; i >= 0; i--) {
-      Layer layer = layers.get(i);
-      float[] winners = layer.winners.get(item);
-      layer.gradient.add(layer.inputs.get(item), winners, layer.outputError);
+  private void backward(Item item) {
+    for (int i = shapes.size() - 1; i >= 0; i--) {
+      Backward layer = backwards.get(i);
+      layer.gradient.add(item.pictures.get(i), item.winners.get(i), layer.outputError);
       if (i > 0) {
-        layer.inputError.apply(winners, layer.outputError, layers.get(i - 1).outputError);
+        layer.inputError.apply(
+            item.winners.get(i), layer.outputError, backwards.get(i - 1).outputError);
       }
     }
   }
 
-  private void makeRoom(int items) {
-    for (ConvolutionShape shape : shapes.subList(layers.size(), shapes.size())) {
-      layers.add(
-          layers.isEmpty()
-              ? new Layer(shape, 0, inputs)
-              : new Layer(
-                  shape, last().firstParameter + last().shape.parameters(), last().outputs));
+  private void loadParameters() {
+    if (forwards.isEmpty()) {
+      shapes.forEach(shape -> forwards.add(new ConvolutionForward(shape)));
+      values = new float[parameters()];
     }
-    while (inputs.size() < items) {
-      inputs.add(new float[inputs() + SLACK]);
-      for (Layer layer : layers) {
-        layer.outputs.add(new float[layer.shape.outputs() + SLACK]);
-        layer.winners.add(new float[layer.shape.outputs() + SLACK]);
+    parameters.read(0, values, 0, values.length);
+    for (int i = 0; i < shapes.size(); i++) {
+      forwards.get(i).load(values, firstParameter(i));
+    }
+  }
+
+  private void startBackward() {
+    for (ConvolutionShape shape : shapes.subList(backwards.size(), shapes.size())) {
+      backwards.add(
+          new Backward(
+              ConvolutionGradient.of(shape),
+              new ConvolutionInputError(shape),
+              new float[shape.outputs() + SLACK]));
+    }
+    for (int i = 0; i < shapes.size(); i++) {
+      backwards.get(i).gradient.clear();
+      backwards.get(i).inputError.load(values, firstParameter(i));
+    }
+  }
+
+  private Item item(int index) {
+    if (index == items.size()) {
+      Item item = new Item(new ArrayList<>(), new ArrayList<>());
+      item.pictures.add(new float[shapes.get(0).inputs() + SLACK]);
+      for (ConvolutionShape shape : shapes) {
+        item.pictures.add(new float[shape.outputs() + SLACK]);
+        item.winners.add(new float[shape.outputs() + SLACK]);
       }
+      items.add(item);
     }
+    return items.get(index);
   }
 
-  private Layer last() {
-    return layers.get(layers.size() - 1);
+  private int firstParameter(int layer) {
+    return shapes.stream().limit(layer).mapToInt(ConvolutionShape::parameters).sum();
   }
 
-  private static void transpose(
-      float[] source, int from, int rows, int columns, float[] target, int to) {
+  private ConvolutionShape last() {
+    return shapes.get(shapes.size() - 1);
+  }
+
+  private static void transpose(float[] source, int rows, int columns, float[] target) {
     for (int row = 0; row < rows; row++) {
       for (int column = 0; column < columns; column++) {
-        target[to + column * rows + row] = source[from + row * columns + column];
+        target[column * rows + row] = source[row * columns + column];
       }
     }
   }

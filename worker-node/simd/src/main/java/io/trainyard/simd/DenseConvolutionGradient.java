@@ -53,7 +53,9 @@ final class DenseConvolutionGradient implements ConvolutionGradient {
     FloatVector zero = FloatVector.zero(FLOATS);
     FloatVector biases = zero;
     int step = PATCHES_IN_WINDOW * LANES;
-    for (int to = 0, i = group * LANES; to < errors.length; to += step, i += shape.filters()) {
+    int filters = shape.filters();
+    int biasesAt = shape.weights() * LANES;
+    for (int to = 0, i = group * LANES; to < errors.length; to += step, i += filters) {
       FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
       FloatVector error = FloatVector.fromArray(FLOATS, outputError, i);
       zero.blend(error, winner.eq(0)).intoArray(errors, to);
@@ -62,8 +64,9 @@ final class DenseConvolutionGradient implements ConvolutionGradient {
       zero.blend(error, winner.eq(3)).intoArray(errors, to + 3 * LANES);
       biases = biases.add(zero.blend(error, winner.lt(ConvolutionForward.NO_WINNER)));
     }
-    int to = shape.weights() * LANES;
-    FloatVector.fromArray(FLOATS, groups[group], to).add(biases).intoArray(groups[group], to);
+    FloatVector.fromArray(FLOATS, groups[group], biasesAt)
+        .add(biases)
+        .intoArray(groups[group], biasesAt);
   }
 
   private void addChannel(float[] input, int channel, float[] group) {

@@ -40,7 +40,8 @@ final class SparseConvolutionGradient implements ConvolutionGradient {
       int count = 0;
       for (int window = 0, i = filter; window < windowStarts.length; window++, i += filters) {
         int winner = (int) winners[i];
-        winningPatches.set(count, windowStarts[window] + patchStarts[winner], outputError[i]);
+        winningPatches.starts[count] = windowStarts[window] + patchStarts[winner];
+        winningPatches.factors[count] = outputError[i];
         // Counts it unless it is NO_WINNER. The processor could not predict a condition.
         count += (winner - NO_WINNER) >>> 31;
       }

@@ -16,8 +16,11 @@ final class WeightedPatches {
   private final int columns;
   private final int sourceRow;
   private final int targetRow;
-  private final int[] starts;
-  private final float[] factors;
+
+  /** Callers fill both directly, because a call for each patch would take longer than its sum. */
+  final int[] starts;
+
+  final float[] factors;
 
   /**
    * @param sourceRow the distance between two rows of a patch in the source
@@ -29,11 +32,6 @@ final class WeightedPatches {
     this.targetRow = targetRow;
     this.starts = new int[capacity];
     this.factors = new float[capacity];
-  }
-
-  void set(int index, int start, float factor) {
-    starts[index] = start;
-    factors[index] = factor;
   }
 
   float sumOfFactors(int count) {
@@ -76,18 +74,20 @@ final class WeightedPatches {
       b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
       c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
     }
-    add(a0, target, at);
-    add(b0, target, at + LANES);
-    add(c0, target, at + 2 * LANES);
-    add(a1, target, at + targetRow);
-    add(b1, target, at + targetRow + LANES);
-    add(c1, target, at + targetRow + 2 * LANES);
-    add(a2, target, at + 2 * targetRow);
-    add(b2, target, at + 2 * targetRow + LANES);
-    add(c2, target, at + 2 * targetRow + 2 * LANES);
-  }
-
-  private static void add(FloatVector sum, float[] target, int at) {
-    FloatVector.fromArray(FLOATS, target, at).add(sum).intoArray(target, at);
+    int second = at + targetRow;
+    int third = second + targetRow;
+    FloatVector.fromArray(FLOATS, target, at).add(a0).intoArray(target, at);
+    FloatVector.fromArray(FLOATS, target, at + LANES).add(b0).intoArray(target, at + LANES);
+    FloatVector.fromArray(FLOATS, target, at + 2 * LANES).add(c0).intoArray(target, at + 2 * LANES);
+    FloatVector.fromArray(FLOATS, target, second).add(a1).intoArray(target, second);
+    FloatVector.fromArray(FLOATS, target, second + LANES).add(b1).intoArray(target, second + LANES);
+    FloatVector.fromArray(FLOATS, target, second + 2 * LANES)
+        .add(c1)
+        .intoArray(target, second + 2 * LANES);
+    FloatVector.fromArray(FLOATS, target, third).add(a2).intoArray(target, third);
+    FloatVector.fromArray(FLOATS, target, third + LANES).add(b2).intoArray(target, third + LANES);
+    FloatVector.fromArray(FLOATS, target, third + 2 * LANES)
+        .add(c2)
+        .intoArray(target, third + 2 * LANES);
   }
 }

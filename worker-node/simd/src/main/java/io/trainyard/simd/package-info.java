@@ -1,11 +1,15 @@
 /**
- * Layers written with Java's Vector API. They work on plain arrays and know nothing of DL4J.
+ * The fast path of all networks: layers and optimizers written with Java's Vector API. They use
+ * DL4J's formulas and its order of the parameters, but none of its code.
  *
  * <p>Each lane of a vector holds a sum of its own, so results depend neither on the width of the
- * vectors nor on whether the code is compiled yet. The JIT compiler keeps vectors in registers only
- * within one compiled method, which is why the innermost methods name each vector in a variable. In
- * Java 17, a vector that changes in two nested loops is allocated on the heap, and the code becomes
- * 30 times slower.
+ * vectors nor on whether the code is compiled yet.
+ *
+ * <p>Java 17 keeps vectors in registers only within one small compiled method; otherwise it
+ * allocates each on the heap, and the code is 30 times slower. So the innermost methods name each
+ * vector in a variable, pass none to another method, and change none in two nested loops. Nodes
+ * tell the JVM to compile these methods early, to wait for that, and to inline none of them, so
+ * avoid calls in innermost loops. Switching off the bounds checks of the Vector API gains nothing.
  */
 @NullMarked
 package io.trainyard.simd;

@@ -66,10 +66,14 @@ final class MathsLibraryCheck {
   }
 
   private static DoctorFinding loaded(JsonNode report) {
-    boolean oneDnn = report.path("oneDnn").asBoolean();
+    boolean simd = report.path("simd").asBoolean();
     String found = "The maths library loads with " + kernels(report.path("blasCore").asText());
     return DoctorFinding.ok(
-        NAME, found + (oneDnn ? " and oneDNN" : "; CNNs train more slowly without oneDNN"));
+        NAME,
+        found
+            + (simd
+                ? ", and Java's vectors are fast"
+                : "; networks train more slowly, because this processor has no fused multiply-add"));
   }
 
   private static String kernels(String core) {

@@ -20,7 +20,6 @@ public record MathsCheckLaunchConfig(TrainyardHome home, Installation installati
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
         .add(NodeJvmTuning.forThisMachine().workerFlags(natives()))
-        .add("-XX:TieredStopAtLevel=1")
         .add(archives.flags(ClassDataSharing.JvmKind.WORKER, false))
         .run(classPath(), NodeLaunchConfig.MAIN, "--maths");
   }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * JVM flags and environment variables for nodes. The maths library gets one thread for each worker:
@@ -56,7 +57,8 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
   }
 
   List<String> workerFlags(Path natives) {
-    return List.of(
+    return flags(
+        natives,
         // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
         // copied to the old one, and each loading would cause a full garbage collection that
         // delays all reads. The networks that workers exchange are smaller and soon garbage.
@@ -64,35 +66,39 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         "-XX:NewSize=43m",
         "-Xms256m",
         "-Xmx640m",
-        // The size of a node's classes. From the default size, each increase is a full collection.
-        "-XX:MetaspaceSize=96m",
-        "-XX:MaxDirectMemorySize=256m",
-        // The optimising compiler would take a sixth of a core from the first runs, mostly for code
-        // that gains nothing. Vectors need it, so their code keeps about the usual thresholds.
-        "-XX:Tier4InvocationThreshold=100000",
-        "-XX:Tier4CompileThreshold=200000",
-        "-XX:CompileCommand=quiet",
-        "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
-        "--add-modules=jdk.incubator.vector",
-        "-Dorg.bytedeco.javacpp.maxbytes=1536m",
-        "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
-        "-Dorg.bytedeco.javacpp.cachedir=" + natives,
-        "-Dorg.eclipse.deeplearning4j.helpers.disable=false");
+        "-Dorg.bytedeco.javacpp.maxbytes=1536m");
   }
 
   /** The master predicts with models but does not train them. */
   List<String> masterFlags(Path natives) {
-    return List.of(
-        "-XX:TieredStopAtLevel=1",
+    return flags(
+        natives,
         // It decodes images and must not need a display for that.
         "-Djava.awt.headless=true",
-        "-XX:MetaspaceSize=96m",
         "-Xms96m",
         "-Xmx384m",
-        "-XX:MaxDirectMemorySize=256m",
-        "-Dorg.bytedeco.javacpp.maxbytes=512m",
-        "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
-        "-Dorg.bytedeco.javacpp.cachedir=" + natives,
-        "-Dorg.eclipse.deeplearning4j.helpers.disable=false");
+        "-Dorg.bytedeco.javacpp.maxbytes=512m");
+  }
+
+  private static List<String> flags(Path natives, String... ofRole) {
+    Stream<String> common =
+        Stream.of(
+            // The size of a node's classes. From the default size, each increase is a full
+            // collection.
+            "-XX:MetaspaceSize=96m",
+            "-XX:MaxDirectMemorySize=256m",
+            // The optimising compiler would take a sixth of a core from the first runs, mostly for
+            // code
+            // that gains nothing. Vectors need it: see package io.trainyard.simd.
+            "-XX:Tier4InvocationThreshold=100000",
+            "-XX:Tier4CompileThreshold=200000",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
+            "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",
+            "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
+            "--add-modules=jdk.incubator.vector",
+            "-Dorg.bytedeco.javacpp.maxphysicalbytes=0",
+            "-Dorg.bytedeco.javacpp.cachedir=" + natives);
+    return Stream.concat(Stream.of(ofRole), common).toList();
   }
 }

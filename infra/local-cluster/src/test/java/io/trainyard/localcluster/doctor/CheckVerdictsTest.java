@@ -83,13 +83,14 @@ class CheckVerdictsTest {
 
   @Test
   void distinguishesAnUnsupportedProcessorFromAMissingLibrary() throws Exception {
-    String report = "INFO loading\n{\"blasCore\":\"SkylakeX\",\"oneDnn\":true}\n";
+    String report = "INFO loading\n{\"blasCore\":\"SkylakeX\",\"simd\":true}\n";
     String crash = "# A fatal error\n#  SIGILL (0x4) at pc=0x00007f\n";
 
     assertThat(MathsLibraryCheck.judge(new Outcome(0, report), SOMEWHERE))
         .isEqualTo(
             DoctorFinding.ok(
-                "Maths", "The maths library loads with OpenBLAS for SkylakeX and oneDNN"));
+                "Maths",
+                "The maths library loads with OpenBLAS for SkylakeX, and Java's vectors are fast"));
     assertThat(MathsLibraryCheck.judge(new Outcome(134, crash), SOMEWHERE).found())
         .startsWith("This processor lacks instructions");
     assertThat(MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE))

@@ -1,80 +1,69 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.kernel.SimdConvolutions;
-import io.trainyard.engine.targets.MeasuringLoss;
-import io.trainyard.simd.SimdWarmUp;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.bytedeco.javacpp.FloatPointer;
 import org.deeplearning4j.nn.api.Updater;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
-import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
-import org.deeplearning4j.nn.updater.UpdaterBlock;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * A neural network that can learn and predict. Not thread-safe. With the same layout, seed and
- * batches, on the same machine and number of threads, the parameters are the same to the bit.
+ * batches, the parameters are the same to the bit.
  */
 public final class Network implements LearningNetwork {
   private final NetworkLayout layout;
   private final Hyperparameters hyperparameters;
   private double learningRate;
-  private final LearningMultiLayerNetwork network;
-  private final NativeBatchArrays arrays;
-  private @Nullable MeasuringLoss loss;
-  private @Nullable SimdConvolutions simd;
+  private final MultiLayerNetwork network;
+  private final Computation computation;
+  private float @Nullable [] classWeights;
+  private @Nullable Score trainingScore;
 
-  private Network(
-      NetworkLayout layout, Hyperparameters hyperparameters, LearningMultiLayerNetwork network) {
+  private Network(NetworkLayout layout, Hyperparameters hyperparameters, boolean fast) {
     this.layout = layout;
     this.hyperparameters = hyperparameters;
     this.learningRate = hyperparameters.learningRate();
-    this.network = network;
-    this.arrays = new NativeBatchArrays(layout);
+    this.network = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
+    network.init();
+    this.computation =
+        (fast
+                ? SimdComputation.of(network, layout, hyperparameters)
+                : Optional.<Computation>empty())
+            .orElseGet(() -> new Dl4jComputation(network, layout));
   }
 
   /**
-   * Creates a network with random weights that depend only on the seed.
+   * Creates a network with random weights that depend only on the seed. As long as it only
+   * predicts, it takes a quarter of the memory.
    *
    * @param hyperparameters those with which the layout was made
    */
   public static Network initialise(NetworkLayout layout, Hyperparameters hyperparameters) {
-    Network network = withoutAcceleration(layout, hyperparameters);
-    network.setLoss(null);
-    LayerAcceleration.enableForLearning(
-        network.network,
-        hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model()) > 0);
-    LayerAcceleration.enable(network.dl4j());
-    network.simd = LayerAcceleration.simdConvolutions(layout).orElse(null);
-    return network;
+    return new Network(layout, hyperparameters, true);
   }
 
-  /** Creates a network that is only to predict. It takes a quarter of the memory. */
-  static Network forPrediction(NetworkLayout layout, Hyperparameters hyperparameters) {
-    Network network = withoutAcceleration(layout, hyperparameters);
-    LayerAcceleration.enable(network.dl4j());
-    return network;
+  /** A network that computes with DL4J's own layers; tests compare against it. */
+  static Network withDl4jLayers(NetworkLayout layout, Hyperparameters hyperparameters) {
+    return new Network(layout, hyperparameters, false);
   }
 
-  /** A plain DL4J network without the faster layers; tests compare against it. */
-  static Network withoutAcceleration(NetworkLayout layout, Hyperparameters hyperparameters) {
-    LearningMultiLayerNetwork network =
-        new LearningMultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
-    network.init();
-    return new Network(layout, hyperparameters, network);
+  /**
+   * False if the network computes with DL4J's own layers, which are slower and round differently.
+   */
+  public boolean isFast() {
+    return computation instanceof SimdComputation;
   }
 
   public NetworkLayout layout() {
@@ -94,11 +83,6 @@ public final class Network implements LearningNetwork {
   @Override
   public void setLearningRate(double learningRate) {
     this.learningRate = learningRate;
-    // DL4J's own method rebuilds the updater and misses the layer inside LastTimeStep.
-    for (UpdaterBlock block :
-        ((BaseMultiLayerUpdater<?>) network.getUpdater()).getUpdaterBlocks()) {
-      block.getGradientUpdater().getConfig().setLrAndSchedule(learningRate, null);
-    }
   }
 
   /** Those with which the network was created. */
@@ -114,21 +98,12 @@ public final class Network implements LearningNetwork {
    */
   public void setClassWeights(float[] weights) {
     checkLength("classes", weights.length, layout.target().outputs());
-    setLoss(Nd4j.createFromArray(weights));
-  }
-
-  private void setLoss(@Nullable INDArray classWeights) {
-    MeasuringLoss next = new MeasuringLoss(classWeights);
-    BaseOutputLayer output = (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
-    output.setLossFn(next);
-    loss = next;
+    classWeights = weights.clone();
   }
 
   /** The score of a recent batch before the network learned it; null before the first batch. */
   public @Nullable Score trainingScore() {
-    return loss == null || Double.isNaN(loss.accuracy())
-        ? null
-        : layout.target().metric().of(loss.accuracy());
+    return trainingScore;
   }
 
   public long parameterCount() {
@@ -148,39 +123,16 @@ public final class Network implements LearningNetwork {
   /**
    * Learns from one batch.
    *
-   * @return its mean cross-entropy before the step, in which classes have their weights
+   * @return its mean loss before the step, in which classes have their weights
    */
   public double learn(Batch batch) {
-    seedStep();
-    network.fit(arrays.features(batch), arrays.targets(batch));
-    return network.score();
-  }
-
-  /**
-   * Like {@link #learn}, but with faster convolutions where possible. Their results differ in the
-   * last bits from those of version 0.1.0.
-   */
-  public double learnWithSimd(Batch batch) {
-    if (simd == null || !simd.supports(batch.items())) {
-      return learn(batch);
+    // So that a resumed training has the same randomness, it depends only on seed and iteration.
+    long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
+    Computation.Step step = computation.learn(batch, learningRate, classWeights, seed);
+    if (step.score() != null) {
+      trainingScore = step.score();
     }
-    seedStep();
-    network.fitWith(simd, arrays.features(batch), arrays.targets(batch));
-    return network.score();
-  }
-
-  /** Lets the first calls of {@link #learnWithSimd} be as fast as later ones. */
-  public void warmUpSimd() {
-    if (simd != null) {
-      SimdWarmUp.run();
-    }
-  }
-
-  /** So that a resumed training has the same randomness, it depends only on seed and iteration. */
-  private void seedStep() {
-    Nd4j.getRandom()
-        .setSeed(
-            NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration())));
+    return step.loss();
   }
 
   /** Counts an iteration in which this network had nothing to learn. */
@@ -189,12 +141,12 @@ public final class Network implements LearningNetwork {
   }
 
   /**
-   * Returns the class probabilities of a batch's items.
+   * Returns the answers for a batch's items, such as the probabilities of the classes.
    *
-   * @return {@code batch.items() * classes} numbers, item by item
+   * @return the target's outputs for each item, item by item
    */
   public float[] predict(Batch batch) {
-    return network.output(arrays.features(batch), false).dup('c').data().asFloat();
+    return computation.predict(batch);
   }
 
   /** Copies the parameters into the heap, in DL4J's flat order. For networks of moderate size. */
@@ -271,9 +223,7 @@ public final class Network implements LearningNetwork {
     if (updater != null) {
       close(updater.getStateViewArray());
     }
-    LayerAcceleration.release(network);
-    arrays.release();
-    simd = null;
+    computation.release();
   }
 
   private static void close(@Nullable INDArray array) {
@@ -323,7 +273,7 @@ public final class Network implements LearningNetwork {
     }
   }
 
-  private static boolean isWholeBuffer(INDArray row) {
+  static boolean isWholeBuffer(INDArray row) {
     return row.offset() == 0 && row.data().length() == row.length();
   }
 

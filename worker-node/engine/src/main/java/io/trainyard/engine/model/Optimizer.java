@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.simd.OptimizerStep;
 import java.util.List;
 import java.util.Locale;
 import org.nd4j.linalg.learning.config.Adam;
@@ -40,6 +41,20 @@ enum Optimizer {
 
   IUpdater updater(double learningRate) {
     return this == SGD ? new Nesterovs(learningRate, MOMENTUM) : new Adam(learningRate);
+  }
+
+  /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
+  OptimizerStep step(double learningRate, long iteration, double weightDecay) {
+    OptimizerStep.Rule rule =
+        this == SGD
+            ? new OptimizerStep.Nesterov(MOMENTUM)
+            : new OptimizerStep.Adam(
+                Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY,
+                Adam.DEFAULT_ADAM_BETA2_VAR_DECAY,
+                Adam.DEFAULT_ADAM_EPSILON);
+    return this == ADAMW
+        ? new OptimizerStep(rule, learningRate, iteration, 0, weightDecay)
+        : new OptimizerStep(rule, learningRate, iteration, weightDecay, 0);
   }
 
   /**

@@ -33,7 +33,7 @@ public final class TrainedModel {
     if (provenance.layout().parameters() > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
       throw tooLargeForPrediction();
     }
-    Network network = Network.forPrediction(provenance.layout(), provenance.hyperparameters());
+    Network network = Network.initialise(provenance.layout(), provenance.hyperparameters());
     try {
       parameters.readInto(network.liveParameters());
       return new TrainedModel(network, provenance);

@@ -8,17 +8,11 @@ import java.util.List;
  * @param mathsThreads number of threads that ND4J and BLAS use
  * @param blas vendor of the BLAS library
  * @param blasCore the processor type forced by OPENBLAS_CORETYPE, or "chosen by OpenBLAS"
- * @param oneDnn whether convolutions use oneDNN
- * @param simd whether runs with several workers use the convolutions with Java's Vector API
+ * @param simd whether networks compute with Java's Vector API instead of DL4J's slower layers
  * @param warnings settings that make this process slow, one sentence each
  */
 public record NativeReport(
-    int mathsThreads,
-    String blas,
-    String blasCore,
-    boolean oneDnn,
-    boolean simd,
-    List<String> warnings) {
+    int mathsThreads, String blas, String blasCore, boolean simd, List<String> warnings) {
   public NativeReport {
     warnings = List.copyOf(warnings);
   }

@@ -4,7 +4,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.kernel.OneDnnAvailability;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.simd.SimdAvailability;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.SplittableRandom;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
@@ -30,8 +30,8 @@ import org.nd4j.linalg.factory.Nd4j;
  *   <li>{@code -Dorg.bytedeco.javacpp.cachedir=...}: the folder to which the native libraries
  *       (about 370 MB) are unpacked once; it must be permanent and allow execution. The default is
  *       {@code ~/.javacpp/cache};
- *   <li>{@code --add-modules=jdk.incubator.vector}: without it, several workers train a CNN with
- *       the slower layers of one worker.
+ *   <li>{@code --add-modules=jdk.incubator.vector}: without it, networks compute with DL4J's slower
+ *       layers. Package {@code io.trainyard.simd} names further flags.
  * </ul>
  */
 public final class NativeRuntime {
@@ -53,22 +53,20 @@ public final class NativeRuntime {
   public NativeReport report() {
     try {
       Properties nd4j = Nd4j.getExecutioner().getEnvironmentInformation();
-      boolean oneDnn = OneDnnAvailability.isAvailable();
       return new NativeReport(
           Nd4j.getEnvironment().maxMasterThreads(),
           String.valueOf(nd4j.get("blas.vendor")),
           environment.getOrDefault(CORE, "chosen by OpenBLAS"),
-          oneDnn,
           SimdAvailability.isAvailable(),
-          warnings(oneDnn));
+          warnings());
     } catch (LinkageError e) {
       throw new NativesMissingException(e);
     }
   }
 
   /**
-   * Loads the native libraries and trains a small network of each type, so that the first run
-   * starts without delay. Takes a few seconds.
+   * Loads the native libraries and trains a small network of each type, so that the JVM compiles
+   * the layers before the first run. Takes a few seconds.
    *
    * @throws NativesMissingException if the native libraries cannot be loaded
    */
@@ -86,21 +84,26 @@ public final class NativeRuntime {
     Network network = Network.initialise(NetworkLayout.of(model, shape, 10, defaults), defaults);
     Batch batch = network.newBatch(32);
     while (!batch.isFull()) {
-      batch.add(new byte[shape.size()]);
+      // With zeros, the backward pass of a convolution would skip everything.
+      byte[] item = new byte[shape.size()];
+      new SplittableRandom(batch.items()).nextBytes(item);
+      batch.add(item);
     }
     for (int i = 0; i < WARM_UP_STEPS; i++) {
       network.learn(batch);
     }
     network.predict(batch);
+    network.release();
   }
 
-  private List<String> warnings(boolean oneDnn) {
+  private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (!environment.containsKey(THREADS)) {
       warnings.add(THREADS + " is not set; workers learn fastest with 1.");
     }
-    if (!oneDnn) {
-      warnings.add("The native library for this platform lacks oneDNN; convolutions are slow.");
+    if (!SimdAvailability.isAvailable()) {
+      warnings.add(
+          "This JVM or processor has no fast vectors; networks learn several times more slowly.");
     }
     if (!"0".equals(System.getProperty("org.bytedeco.javacpp.maxphysicalbytes"))) {
       warnings.add(

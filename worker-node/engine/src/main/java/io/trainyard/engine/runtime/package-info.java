@@ -1,4 +1,4 @@
-/** The native maths libraries of the process: threads, BLAS, oneDNN, warm-up. */
+/** The native maths libraries of the process: threads, BLAS, warm-up. */
 @NullMarked
 package io.trainyard.engine.runtime;
 

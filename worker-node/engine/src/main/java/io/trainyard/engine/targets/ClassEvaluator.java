@@ -8,26 +8,23 @@ import java.util.stream.Collectors;
 
 /** Counts which class the network takes each item for. Not thread-safe. */
 final class ClassEvaluator implements Evaluator {
-  /** Keeps the loss finite if the actual class has probability 0. */
-  private static final double MIN_PROBABILITY = 1e-10;
-
-  private final int classes;
+  private final Classes classes;
   private final int[][] confusion;
   private double loss;
   private long items;
 
-  ClassEvaluator(int classes) {
+  ClassEvaluator(Classes classes) {
     this.classes = classes;
-    this.confusion = new int[classes][classes];
+    this.confusion = new int[classes.count()][classes.count()];
   }
 
   @Override
   public void add(Batch batch, float[] probabilities) {
     for (int item = 0; item < batch.items(); item++) {
       int actual = batch.labels()[item];
-      int first = item * classes;
-      confusion[actual][mostProbableClass(probabilities, first)]++;
-      loss -= Math.log(Math.max(probabilities[first + actual], MIN_PROBABILITY));
+      int first = item * classes.count();
+      confusion[actual][classes.mostProbable(probabilities, first)]++;
+      loss += Classes.loss(probabilities[first + actual]);
       items++;
     }
   }
@@ -35,7 +32,7 @@ final class ClassEvaluator implements Evaluator {
   @Override
   public EvaluationResult result() {
     long right = 0;
-    for (int i = 0; i < classes; i++) {
+    for (int i = 0; i < classes.count(); i++) {
       right += confusion[i][i];
     }
     List<List<Integer>> rows =
@@ -47,15 +44,5 @@ final class ClassEvaluator implements Evaluator {
         ScoreMetric.ACCURACY.of(items == 0 ? 0 : (double) right / items),
         items == 0 ? 0 : loss / items,
         rows);
-  }
-
-  private int mostProbableClass(float[] probabilities, int first) {
-    int best = 0;
-    for (int i = 1; i < classes; i++) {
-      if (probabilities[first + i] > probabilities[first + best]) {
-        best = i;
-      }
-    }
-    return best;
   }
 }

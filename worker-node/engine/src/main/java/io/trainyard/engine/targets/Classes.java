@@ -1,15 +1,27 @@
 package io.trainyard.engine.targets;
 
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.factory.Nd4j;
+import org.nd4j.linalg.lossfunctions.ILossFunction;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
+import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 
 /** One of several classes. The answer is a probability for each, and the loss the cross-entropy. */
 public record Classes(int count) implements Target {
+  /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
+  private static final double MIN_PROBABILITY = 1e-10;
+
+  /**
+   * Smaller errors change nothing, and their products would be subnormal numbers, which are slow.
+   */
+  private static final float MIN_ERROR = 1e-12f;
+
   @Override
   public int outputs() {
     return count;
@@ -37,7 +49,61 @@ public record Classes(int count) implements Target {
   }
 
   @Override
+  public ILossFunction weightedLoss(float[] classWeights) {
+    return new LossMCXENT(Nd4j.createFromArray(classWeights));
+  }
+
+  /** StrictMath gives the same bits on every computer. */
+  @Override
+  public void activate(float[] sums, int from) {
+    float largest = sums[from + mostProbable(sums, from)];
+    float total = 0;
+    for (int i = from; i < from + count; i++) {
+      sums[i] = (float) StrictMath.exp(sums[i] - largest);
+      total += sums[i];
+    }
+    for (int i = from; i < from + count; i++) {
+      sums[i] /= total;
+    }
+  }
+
+  @Override
+  public double lossAndError(Batch batch, int item, float weight, float[] answer) {
+    int actual = batch.labels()[item];
+    double loss = weight * loss(answer[actual]);
+    answer[actual] -= 1;
+    for (int i = 0; i < count; i++) {
+      answer[i] = Math.abs(answer[i]) < MIN_ERROR ? 0 : weight * answer[i];
+    }
+    return loss;
+  }
+
+  @Override
+  public Score score(Batch batch, float[] answers) {
+    int right = 0;
+    for (int item = 0; item < batch.items(); item++) {
+      right += mostProbable(answers, item * count) == batch.labels()[item] ? 1 : 0;
+    }
+    return metric().of((double) right / batch.items());
+  }
+
+  @Override
   public Evaluator newEvaluator() {
-    return new ClassEvaluator(count);
+    return new ClassEvaluator(this);
+  }
+
+  /** The loss of an item whose actual class has this probability. */
+  static double loss(float probability) {
+    return -StrictMath.log(Math.max(probability, MIN_PROBABILITY));
+  }
+
+  int mostProbable(float[] answers, int from) {
+    int best = 0;
+    for (int i = 1; i < count; i++) {
+      if (answers[from + i] > answers[from + best]) {
+        best = i;
+      }
+    }
+    return best;
   }
 }

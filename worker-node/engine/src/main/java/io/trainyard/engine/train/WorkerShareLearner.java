@@ -77,7 +77,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       if (items.isEmpty()) {
         return Optional.empty();
       }
-      losses[i] = learn(loadBatch(items.get(), to - from), round.shares());
+      losses[i] = learn(loadBatch(items.get(), to - from));
     }
     return Optional.of(losses);
   }
@@ -114,11 +114,8 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     return batch;
   }
 
-  /** One worker keeps the results of version 0.1.0 to the bit; see decision 0019. */
-  private double learn(Batch items, int shares) throws IOException {
-    return timer.time(
-        TrainingPhase.TRAIN,
-        () -> shares == 1 ? network.learn(items) : network.learnWithSimd(items));
+  private double learn(Batch items) throws IOException {
+    return timer.time(TrainingPhase.TRAIN, () -> network.learn(items));
   }
 
   /**

@@ -15,7 +15,7 @@ class ClassEvaluatorTest {
       batch.add(new byte[1]);
       batch.labels()[batch.items() - 1] = label;
     }
-    ClassEvaluator results = new ClassEvaluator(2);
+    ClassEvaluator results = new ClassEvaluator(new Classes(2));
 
     results.add(batch, new float[] {0.8f, 0.2f, 0.5f, 0.5f, 0f, 1f});
     EvaluationResult score = results.result();
@@ -30,7 +30,7 @@ class ClassEvaluatorTest {
   void keepsTheLossFiniteForAConfidentWrongPrediction() {
     Batch batch = new Batch(1, new int[] {0});
     batch.add(new byte[1]);
-    ClassEvaluator results = new ClassEvaluator(2);
+    ClassEvaluator results = new ClassEvaluator(new Classes(2));
 
     results.add(batch, new float[] {0f, 1f});
 

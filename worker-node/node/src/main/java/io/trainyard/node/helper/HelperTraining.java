@@ -33,8 +33,6 @@ public record HelperTraining(LearningNetwork network, ShareLearner learner, Runn
   private static HelperTraining of(
       HelperDatasetInfo data, Hyperparameters settings, LongSupplier nanoTime) {
     Network network = Network.initialise(data.layout(), settings);
-    // Otherwise its first share would be late, and it would get no work for a while.
-    network.warmUpSimd();
     WorkerShareLearner learner =
         new WorkerShareLearner(network, data.training(), settings, new PhaseTimer(nanoTime));
     return new HelperTraining(

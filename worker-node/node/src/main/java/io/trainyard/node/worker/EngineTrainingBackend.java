@@ -109,11 +109,10 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private static String device(NativeReport engine) {
     return String.format(
         Locale.ROOT,
-        "CPU, %d maths thread%s, %s%s%s",
+        "CPU, %d maths thread%s, %s%s",
         engine.mathsThreads(),
         engine.mathsThreads() == 1 ? "" : "s",
         engine.blas(),
-        engine.oneDnn() ? ", oneDNN" : "",
         engine.simd() ? ", Vector API" : "");
   }
 }

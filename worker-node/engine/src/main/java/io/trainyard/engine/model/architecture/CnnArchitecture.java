@@ -3,7 +3,6 @@ package io.trainyard.engine.model.architecture;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.simd.ConvolutionLayers;
 import java.util.List;
 import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
@@ -57,11 +56,6 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
       columns = (columns - 2) / 2;
     }
     return sum + MlpArchitecture.parameters(channels * rows * columns, units, outputs);
-  }
-
-  @Override
-  public Optional<ConvolutionLayers> convolutionLayers(List<Integer> input) {
-    return Optional.of(new ConvolutionLayers(input.get(0), input.get(1), input.get(2), filters));
   }
 
   @Override

@@ -6,8 +6,6 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.simd.ConvolutionLayers;
-import java.util.List;
 import java.util.Optional;
 
 /** The layers between input and output. Each model type has a record, with the layers' sizes. */
@@ -31,16 +29,6 @@ public interface NetworkArchitecture {
   long parameters(ItemShape item, int outputs);
 
   void addTo(HiddenLayers layers, ItemShape item);
-
-  /**
-   * A faster replacement for all layers before the first dense one, if there is any. Needs the
-   * Vector API.
-   *
-   * @param input the shape of an item in the {@link #inputFormat}
-   */
-  default Optional<ConvolutionLayers> convolutionLayers(List<Integer> input) {
-    return Optional.empty();
-  }
 
   /**
    * For how many iterations several workers learn before they average their parameters. Balances

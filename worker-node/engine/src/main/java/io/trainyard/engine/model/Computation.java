@@ -1,0 +1,29 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Batch;
+import org.jspecify.annotations.Nullable;
+
+/** Computes with the parameters and the optimizer's state of a DL4J network. Not thread-safe. */
+sealed interface Computation permits SimdComputation, Dl4jComputation {
+  /** Returns the answers, item by item. */
+  float[] predict(Batch batch);
+
+  /**
+   * Changes the parameters by one step, and counts the iteration.
+   *
+   * @param classWeights how much an item of each class counts; null if all count the same
+   * @param seed of the dropout
+   */
+  Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed);
+
+  /** Frees native memory of its own at once. */
+  default void release() {}
+
+  /**
+   * How good the network was on a batch before it learned it.
+   *
+   * @param score null if it was not measured for this batch
+   */
+  record Step(double loss, @Nullable Score score) {}
+}

@@ -1,0 +1,62 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.targets.Target;
+import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
+import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
+import org.deeplearning4j.nn.updater.UpdaterBlock;
+import org.jspecify.annotations.Nullable;
+import org.nd4j.linalg.factory.Nd4j;
+
+/**
+ * DL4J's own layers: the reference for tests, and the fallback where {@link SimdComputation} cannot
+ * run. Several times slower.
+ */
+final class Dl4jComputation implements Computation {
+  /** DL4J does not return its answers from a step, so a score takes another pass. */
+  private static final int SCORE_INTERVAL = 10;
+
+  private final MultiLayerNetwork network;
+  private final Target target;
+  private final NativeBatchArrays arrays;
+  private float @Nullable [] weightsOfLoss;
+
+  Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout) {
+    this.network = network;
+    this.target = layout.target();
+    this.arrays = new NativeBatchArrays(layout);
+  }
+
+  @Override
+  public float[] predict(Batch batch) {
+    return network.output(arrays.features(batch), false).dup('c').data().asFloat();
+  }
+
+  @Override
+  public Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed) {
+    if (classWeights != null && classWeights != weightsOfLoss) {
+      BaseOutputLayer output = (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
+      output.setLossFn(target.weightedLoss(classWeights));
+      weightsOfLoss = classWeights;
+    }
+    // DL4J's own method rebuilds the updater and misses the layer inside LastTimeStep.
+    for (UpdaterBlock block :
+        ((BaseMultiLayerUpdater<?>) network.getUpdater()).getUpdaterBlocks()) {
+      block.getGradientUpdater().getConfig().setLrAndSchedule(learningRate, null);
+    }
+    boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
+    Score score = scored ? target.score(batch, predict(batch)) : null;
+    // DL4J's loss includes this penalty for large weights; no other loss that users see does.
+    double penalty = network.calcRegularizationScore(true);
+    Nd4j.getRandom().setSeed(seed);
+    network.fit(arrays.features(batch), arrays.targets(batch));
+    return new Step(network.score() - penalty, score);
+  }
+
+  @Override
+  public void release() {
+    arrays.release();
+  }
+}

@@ -1,0 +1,104 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.targets.Target;
+import io.trainyard.simd.OptimizerStep;
+import io.trainyard.simd.SimdAvailability;
+import io.trainyard.simd.SimdNetwork;
+import io.trainyard.simd.SimdNetwork.LearningMemory;
+import java.lang.ref.SoftReference;
+import java.nio.FloatBuffer;
+import java.util.Optional;
+import org.bytedeco.javacpp.FloatPointer;
+import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.jspecify.annotations.Nullable;
+import org.nd4j.linalg.api.ndarray.INDArray;
+
+/** The fast path: the layers of module simd, on the native memory of the DL4J network. */
+final class SimdComputation implements Computation {
+  private final MultiLayerNetwork network;
+  private final NetworkLayout layout;
+  private final Target target;
+  private final Optimizer optimizer;
+  private final double weightDecay;
+
+  /** The layers hold only working memory, which the many idle models of a master must give back. */
+  private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
+
+  private SimdComputation(
+      MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
+    this.network = network;
+    this.layout = layout;
+    this.target = layout.target();
+    this.optimizer = Optimizer.of(settings, layout.model());
+    this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
+  }
+
+  /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */
+  static Optional<Computation> of(
+      MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
+    SimdComputation computation = new SimdComputation(network, layout, settings);
+    return SimdAvailability.isAvailable()
+        ? computation.newLayers().filter(SimdNetwork::fitsIntoHeap).map(fitting -> computation)
+        : Optional.empty();
+  }
+
+  @Override
+  public float[] predict(Batch batch) {
+    float[] answers = layers().predict(batch.features(), batch.items());
+    for (int item = 0; item < batch.items(); item++) {
+      target.activate(answers, item * target.outputs());
+    }
+    return answers;
+  }
+
+  @Override
+  public Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed) {
+    int outputs = target.outputs();
+    float[] answers = new float[batch.items() * outputs];
+    double[] loss = {0};
+    SimdNetwork.OutputError error =
+        (item, output) -> {
+          float weight = classWeights == null ? 1 : classWeights[batch.labels()[item]];
+          target.activate(output, 0);
+          System.arraycopy(output, 0, answers, item * outputs, outputs);
+          loss[0] += target.lossAndError(batch, item, weight, output);
+        };
+    layers().learn(batch.features(), batch.items(), seed, error, nextStep(learningRate), memory());
+    network.setIterationCount(network.getIterationCount() + 1);
+    return new Step(loss[0] / batch.items(), target.score(batch, answers));
+  }
+
+  private OptimizerStep nextStep(double learningRate) {
+    return optimizer.step(learningRate, network.getIterationCount(), weightDecay);
+  }
+
+  private LearningMemory memory() {
+    return new LearningMemory(
+        numbers(network.getUpdater().getStateViewArray()),
+        numbers(network.getFlattenedGradients()));
+  }
+
+  private SimdNetwork layers() {
+    SimdNetwork kept = layers.get();
+    if (kept == null) {
+      kept = newLayers().orElseThrow();
+      layers = new SoftReference<>(kept);
+    }
+    return kept;
+  }
+
+  private Optional<SimdNetwork> newLayers() {
+    return SimdLayers.of(
+        network.getLayerWiseConfigurations(), layout.networkShape(), numbers(network.params()));
+  }
+
+  private static FloatBuffer numbers(INDArray row) {
+    if (!Network.isWholeBuffer(row)) {
+      throw new IllegalStateException("DL4J keeps these numbers in a part of another array");
+    }
+    return new FloatPointer(row.data().pointer()).position(0).capacity(row.length()).asBuffer();
+  }
+}

@@ -1,0 +1,77 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.simd.SimdNetwork;
+import io.trainyard.simd.SimdNetworkBuilder;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
+import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
+import org.deeplearning4j.nn.conf.dropout.Dropout;
+import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
+import org.deeplearning4j.nn.conf.layers.DenseLayer;
+import org.deeplearning4j.nn.conf.layers.LSTM;
+import org.deeplearning4j.nn.conf.layers.Layer;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
+import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
+import org.nd4j.linalg.activations.impl.ActivationReLU;
+
+/**
+ * Translates the layers of a DL4J network into those of module simd. It knows them with the options
+ * that the model types use; {@code FastPathTest} compares the results for each type.
+ */
+final class SimdLayers {
+  private static final int[] KERNEL = {3, 3};
+
+  private SimdLayers() {}
+
+  /** Empty if there is a layer that only DL4J has. */
+  static Optional<SimdNetwork> of(
+      MultiLayerConfiguration network, List<Integer> itemShape, FloatBuffer parameters) {
+    List<Layer> layers = network.getConfs().stream().map(NeuralNetConfiguration::getLayer).toList();
+    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
+    List<Integer> filters = leadingFilters(layers);
+    if (!filters.isEmpty()) {
+      builder.addConvolutions(filters);
+    }
+    for (Layer layer : layers.subList(2 * filters.size(), layers.size())) {
+      if (!add(layer, builder)) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(builder.build());
+  }
+
+  /** The filters of the pairs of convolution and pooling at the start. */
+  private static List<Integer> leadingFilters(List<Layer> layers) {
+    List<Integer> filters = new ArrayList<>();
+    while (layers.get(2 * filters.size()) instanceof ConvolutionLayer convolution
+        && Arrays.equals(convolution.getKernelSize(), KERNEL)
+        && layers.get(2 * filters.size() + 1) instanceof SubsamplingLayer) {
+      filters.add(Math.toIntExact(convolution.getNOut()));
+    }
+    return filters;
+  }
+
+  private static boolean add(Layer outer, SimdNetworkBuilder builder) {
+    Layer layer = outer instanceof LastTimeStep last ? last.getUnderlying() : outer;
+    if (layer.getIDropout() instanceof Dropout dropout) {
+      builder.addDropout(dropout.getP());
+    }
+    if (layer instanceof LSTM lstm) {
+      builder.addLstm(Math.toIntExact(lstm.getNOut()), outer instanceof LastTimeStep);
+    } else if (layer instanceof DenseLayer dense
+        && dense.getActivationFn() instanceof ActivationReLU) {
+      builder.addDense(Math.toIntExact(dense.getNOut()), true);
+    } else if (layer instanceof OutputLayer output) {
+      // The target applies the activation.
+      builder.addDense(Math.toIntExact(output.getNOut()), false);
+    } else {
+      return false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,152 @@
+package io.trainyard.engine.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.simd.SimdAvailability;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.bytedeco.javacpp.Pointer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares the fast path with DL4J's own layers. */
+class FastPathTest {
+  /** ND4J keeps the shapes of arrays, in a few kilobytes. */
+  private static final long SHAPES = 20_000;
+
+  @BeforeEach
+  void requireVectors() {
+    assertThat(ModuleLayer.boot().findModule("jdk.incubator.vector")).isPresent();
+    assumeTrue(SimdAvailability.isAvailable(), "this processor has no fused multiply-add");
+  }
+
+  /** The optimizer's state contains the gradient. The largest batch takes three slices. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          MLP  | 28 | 28 | 1 | 12  | {}
+          MLP  | 33 | 34 | 1 | 300 | {"units":[101,1,7],"weightDecay":0.1}
+          MLP  | 1  | 2  | 1 | 300 | {"units":[9],"optimizer":"sgd"}
+          CNN  | 28 | 28 | 1 | 12  | {}
+          CNN  | 17 | 12 | 3 | 300 | {"filters":[17,33],"units":[9,5]}
+          CNN  | 22 | 23 | 2 | 12  | {"filters":[8,1,16],"optimizer":"adamw","weightDecay":0.9}
+          CNN  | 4  | 5  | 3 | 12  | {"filters":[7],"optimizer":"sgd","weightDecay":0.1}
+          LSTM | 28 | 28 | 1 | 12  | {}
+          LSTM | 6  | 7  | 2 | 300 | {"units":[12,1,9],"weightDecay":0.1}
+          LSTM | 5  | 9  | 1 | 12  | {"units":[70,33],"optimizer":"sgd"}
+          """)
+  void learnsAndPredictsLikeDl4j(
+      ModelType model, int rows, int columns, int channels, int largest, String options)
+      throws IOException {
+    Hyperparameters settings = settings(options);
+    NetworkLayout layout =
+        NetworkLayout.of(model, ItemShape.of(rows, columns, channels), 3, settings);
+    Network fast = Network.initialise(layout, settings);
+    Network dl4j = Network.withDl4jLayers(layout, settings);
+    fast.setClassWeights(new float[] {0.5f, 2, 1});
+    dl4j.setClassWeights(new float[] {0.5f, 2, 1});
+    assertThat(fast.isFast()).isTrue();
+
+    for (int items : new int[] {7, largest, 1, 12}) {
+      fast.restore(dl4j.state());
+      Batch batch = RandomBatches.batch(fast, items, dl4j.iteration());
+      assertClose(fast.predict(batch), dl4j.predict(batch), 1e-5f);
+      assertThat(fast.learn(batch)).isCloseTo(dl4j.learn(batch), within(1e-4));
+      assertClose(fast.state().updater().toArray(), dl4j.state().updater().toArray(), 2e-5f);
+      // Adam divides by the size of a gradient, which magnifies the rounding of a few tiny ones.
+      assertThat(meanDistance(fast.parameters(), dl4j.parameters())).isLessThan(2e-7);
+      assertThat(fast.iteration()).isEqualTo(dl4j.iteration());
+    }
+  }
+
+  @Test
+  void scoresABatchLikeDl4j() {
+    Network fast = RandomBatches.network(ModelType.MLP);
+    Network dl4j = Network.withDl4jLayers(fast.layout(), fast.hyperparameters());
+    Batch batch = RandomBatches.batch(fast, 100, 1);
+
+    fast.learn(batch);
+    dl4j.learn(batch);
+
+    assertThat(fast.trainingScore()).isNotNull().isEqualTo(dl4j.trainingScore());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsNothingFromEarlierBatchesEvenIfTheyDiverged(ModelType model) throws IOException {
+    Hyperparameters settings = settings("{\"dropout\":0.3,\"units\":[21,5]}");
+    NetworkLayout layout = NetworkLayout.of(model, ItemShape.of(11, 12), 3, settings);
+    Network used = Network.initialise(layout, settings);
+    Network fresh = Network.initialise(layout, settings);
+    float[] broken = used.parameters();
+    broken[40] = Float.NaN;
+    used.restoreParameters(FloatArray.of(broken));
+    assertThat(used.learn(RandomBatches.batch(used, 40, 1))).isNaN();
+    used.learn(RandomBatches.batch(used, 40, 2));
+    used.restore(fresh.state());
+    Batch batch = RandomBatches.batch(used, 5, 3);
+
+    used.learn(batch);
+    fresh.learn(batch);
+
+    assertThat(used.parameterHash()).isEqualTo(fresh.parameterHash());
+  }
+
+  @Test
+  void leavesLayersThatWouldFillTheHeapToDl4j() throws IOException {
+    Hyperparameters settings = settings("{}");
+    NetworkLayout layout = NetworkLayout.of(ModelType.LSTM, ItemShape.of(20_000, 1), 3, settings);
+
+    assertThat(Network.initialise(layout, settings).isFast()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void releaseFreesTheNativeMemory(ModelType model) {
+    long before = Pointer.totalBytes();
+    Network network = RandomBatches.network(model);
+    network.learn(RandomBatches.batch(network, 5, 1));
+
+    network.release();
+
+    assertThat(Pointer.totalBytes()).isLessThan(before + SHAPES);
+  }
+
+  static void assertClose(float[] ours, float[] theirs, float within) {
+    assertThat(ours).hasSameSizeAs(theirs);
+    for (int i = 0; i < ours.length; i++) {
+      if (!(Math.abs(ours[i] - theirs[i]) <= within)) {
+        fail("number %d is %s, but DL4J computes %s", i, ours[i], theirs[i]);
+      }
+    }
+  }
+
+  private static double meanDistance(float[] ours, float[] theirs) {
+    double sum = 0;
+    for (int i = 0; i < ours.length; i++) {
+      sum += Math.abs(ours[i] - theirs[i]);
+    }
+    return sum / ours.length;
+  }
+
+  private static Hyperparameters settings(String options) throws IOException {
+    @SuppressWarnings("unchecked")
+    Map<String, Object> chosen = Json.read(options.getBytes(StandardCharsets.UTF_8), Map.class);
+    return new Hyperparameters(1, 16, 0.001, 3, chosen);
+  }
+}

@@ -1,0 +1,80 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * Operations on each number of an array. They work on whole vectors, so arrays need padding. All
+ * keep NaN, which shows that a training has diverged.
+ */
+final class Elementwise {
+  /** From here on, the fraction in {@link #tanh} is 1 as a float. */
+  private static final float SATURATION = 4.97f * 2;
+
+  private Elementwise() {}
+
+  static void add(float[] source, float[] sum, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector term = FloatVector.fromArray(FLOATS, source, i);
+      FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);
+    }
+  }
+
+  static void relu(float[] values, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector value = FloatVector.fromArray(FLOATS, values, i);
+      value.blend(0f, value.lt(0f)).intoArray(values, i);
+    }
+  }
+
+  /** Turns the error of a ReLU's output into that of its input. */
+  static void reluError(float[] output, float[] error, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector value = FloatVector.fromArray(FLOATS, output, i);
+      FloatVector.fromArray(FLOATS, error, i).blend(0f, value.eq(0f)).intoArray(error, i);
+    }
+  }
+
+  /**
+   * Sets numbers that are closer to zero than a limit to zero. What shrinks from step to step would
+   * otherwise become subnormal, with which processors compute a hundred times more slowly.
+   */
+  static void flush(float[] values, int length, float limit) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector value = FloatVector.fromArray(FLOATS, values, i);
+      value.blend(0f, value.abs().lt(limit)).intoArray(values, i);
+    }
+  }
+
+  static void tanh(float[] source, float[] target, int from, int to) {
+    scaledTanh(source, target, from, to, 1, 0);
+  }
+
+  /** 1 / (1 + exp(-x)). */
+  static void logistic(float[] values, int from, int to) {
+    scaledTanh(values, values, from, to, 0.5f, 0.5f);
+  }
+
+  /**
+   * Computes {@code offset + scale * tanh(scale * x)} with an error of at most 3e-7. Lambert's
+   * continued fraction gives the tangent p / q of half the argument, and the double-angle formula
+   * the result. The Vector API's own function has other last bits once it is compiled.
+   */
+  private static void scaledTanh(
+      float[] source, float[] target, int from, int to, float scale, float offset) {
+    for (int i = from; i < to; i += LANES) {
+      FloatVector x = FloatVector.fromArray(FLOATS, source, i).mul(0.5f * scale);
+      FloatVector limit = FloatVector.broadcast(FLOATS, SATURATION / 2);
+      x = x.blend(limit, limit.lt(x));
+      x = x.blend(-SATURATION / 2, x.lt(-SATURATION / 2));
+      FloatVector s = x.mul(x);
+      FloatVector p = s.add(378f).fma(s, FloatVector.broadcast(FLOATS, 17325f));
+      p = p.fma(s, FloatVector.broadcast(FLOATS, 135135f)).mul(x);
+      FloatVector q = s.mul(28f).add(3150f).fma(s, FloatVector.broadcast(FLOATS, 62370f));
+      q = q.fma(s, FloatVector.broadcast(FLOATS, 135135f));
+      p.mul(q).div(p.fma(p, q.mul(q))).mul(2 * scale).add(offset).intoArray(target, i);
+    }
+  }
+}

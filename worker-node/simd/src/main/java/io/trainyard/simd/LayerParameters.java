@@ -1,0 +1,19 @@
+package io.trainyard.simd;
+
+import java.nio.FloatBuffer;
+
+/**
+ * Where the parameters of a layer are among those of its network. Layers read them for each pass,
+ * so anybody may change them between two passes.
+ */
+record LayerParameters(FloatBuffer network, int first) {
+  /** The first layer needs no error of its input. */
+  boolean ofFirstLayer() {
+    return first == 0;
+  }
+
+  /** Copies parameters, counted from the layer's first one. */
+  void read(int parameter, float[] target, int to, int length) {
+    network.get(first + parameter, target, to, length);
+  }
+}

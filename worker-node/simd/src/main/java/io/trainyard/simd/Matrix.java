@@ -1,0 +1,100 @@
+package io.trainyard.simd;
+
+import java.util.Arrays;
+
+/**
+ * Rows of numbers that grow on demand. Each row is an array of its own, for which the JVM omits
+ * more bounds checks. Rows and columns are padded to whole {@link Tile}s; the padding may hold any
+ * numbers and never reaches a result. Not thread-safe.
+ */
+final class Matrix {
+  private static final int PADDING = Math.max(32, Tile.WIDTH);
+  private static final int TRANSPOSED_AT_ONCE = 8;
+
+  private float[][] rows = new float[0][];
+  private int width;
+
+  /** Makes room for this size. The numbers are lost if the matrix must grow. */
+  Matrix reserve(int height, int columns) {
+    if (height > rows.length || columns > width) {
+      width = Math.max(width, roundUp(columns, PADDING));
+      rows = new float[Math.max(rows.length, roundUp(height, Tile.HEIGHT))][width];
+    }
+    return this;
+  }
+
+  /** Makes room for this size, and sets its numbers to zero. */
+  Matrix clear(int height, int columns) {
+    reserve(height, columns);
+    for (int row = 0; row < height; row++) {
+      Arrays.fill(rows[row], 0, roundUp(columns, PADDING), 0);
+    }
+    return this;
+  }
+
+  /** The live arrays, until the matrix grows. */
+  float[][] rows() {
+    return rows;
+  }
+
+  float[] row(int row) {
+    return rows[row];
+  }
+
+  /** The part from this row and column on. */
+  Block from(int row, int column) {
+    return new Block(this, row, column);
+  }
+
+  Block whole() {
+    return from(0, 0);
+  }
+
+  /** Becomes the transpose of a block of this size. */
+  Matrix transpose(Block source, int height, int columns) {
+    reserve(columns, height);
+    for (int row = 0; row < height; row += TRANSPOSED_AT_ONCE) {
+      transposeRows(source, row, height - 1, columns);
+    }
+    return this;
+  }
+
+  /** Beyond the last row, it repeats that one into the padding. */
+  private void transposeRows(Block source, int first, int last, int length) {
+    float[] row0 = source.row(first);
+    float[] row1 = source.row(Math.min(last, first + 1));
+    float[] row2 = source.row(Math.min(last, first + 2));
+    float[] row3 = source.row(Math.min(last, first + 3));
+    float[] row4 = source.row(Math.min(last, first + 4));
+    float[] row5 = source.row(Math.min(last, first + 5));
+    float[] row6 = source.row(Math.min(last, first + 6));
+    float[] row7 = source.row(Math.min(last, first + 7));
+    int from = source.column();
+    for (int i = 0; i < length; i++) {
+      float[] target = rows[i];
+      target[first] = row0[from + i];
+      target[first + 1] = row1[from + i];
+      target[first + 2] = row2[from + i];
+      target[first + 3] = row3[from + i];
+      target[first + 4] = row4[from + i];
+      target[first + 5] = row5[from + i];
+      target[first + 6] = row6[from + i];
+      target[first + 7] = row7[from + i];
+    }
+  }
+
+  static int roundUp(int number, int multiple) {
+    return (number + multiple - 1) / multiple * multiple;
+  }
+
+  /** The upper left corner of a part of a matrix. */
+  record Block(Matrix matrix, int firstRow, int column) {
+    float[] row(int row) {
+      return matrix.rows[firstRow + row];
+    }
+
+    Block right(int columns) {
+      return new Block(matrix, firstRow, column + columns);
+    }
+  }
+}

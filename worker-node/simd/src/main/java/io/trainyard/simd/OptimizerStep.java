@@ -1,0 +1,20 @@
+package io.trainyard.simd;
+
+/**
+ * How one batch changes the parameters, in the formulas of DL4J.
+ *
+ * @param iteration the number of steps before this one
+ * @param l2 the share of each weight that is added to its gradient
+ * @param decay the share of each weight that is subtracted from it, multiplied by the rate
+ */
+public record OptimizerStep(
+    Rule rule, double learningRate, long iteration, double l2, double decay) {
+  /** What the optimizer remembers of earlier gradients. */
+  public sealed interface Rule {}
+
+  /** Its state is the means of all parameters, and then their mean squares. */
+  public record Adam(double beta1, double beta2, double epsilon) implements Rule {}
+
+  /** Its state is the velocity of each parameter. */
+  public record Nesterov(double momentum) implements Rule {}
+}

@@ -1,0 +1,123 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.Tile.WIDTH;
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import io.trainyard.simd.Matrix.Block;
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * The right factor of matrix products, packed into panels that are as wide as a {@link Tile} and
+ * stay in the processor's first cache. Not thread-safe.
+ *
+ * <p>OpenBLAS has the faster innermost loop, but loses more than that: it needs native copies of
+ * its factors, and packs the weights again for each step of an LSTM.
+ */
+final class Panels {
+  /** Sums are rounded after each panel, so its depth must not depend on the processor. */
+  private static final int MOST_DEPTH = Integer.getInteger("d", 200);
+
+  private final Tile tile = new Tile();
+
+  /** By row, then by column. */
+  private float[][] panels = new float[0][];
+
+  private int height;
+  private int depth;
+  private int across;
+
+  /** Takes a block of this size as the factor. */
+  void pack(Block source, int rows, int columns) {
+    reserve(rows, columns);
+    for (int row = 0; row < rows; row++) {
+      packRow(source.row(row), source.column(), row / depth * across, row % depth * WIDTH);
+    }
+  }
+
+  private void packRow(float[] row, int from, int firstPanel, int to) {
+    for (int i = 0; i < across; i++) {
+      float[] panel = panels[firstPanel + i];
+      FloatVector.fromArray(FLOATS, row, from + i * WIDTH).intoArray(panel, to);
+      FloatVector.fromArray(FLOATS, row, from + i * WIDTH + LANES).intoArray(panel, to + LANES);
+    }
+  }
+
+  /** Takes the transpose of a block of this size as the factor. */
+  void packTransposed(Block source, int rows, int columns) {
+    reserve(columns, rows);
+    for (int from = 0; from < columns; from += depth) {
+      for (int row = 0; row < rows; row += 4) {
+        packColumns(source, row, rows - 1, from, panels[from / depth * across + row / WIDTH]);
+      }
+    }
+  }
+
+  /** Packs four rows; beyond the last one, it repeats that one into the padding. */
+  private void packColumns(Block source, int row, int last, int from, float[] panel) {
+    float[] row0 = source.row(row);
+    float[] row1 = source.row(Math.min(last, row + 1));
+    float[] row2 = source.row(Math.min(last, row + 2));
+    float[] row3 = source.row(Math.min(last, row + 3));
+    int start = source.column() + from;
+    int column = row % WIDTH;
+    int length = Math.min(depth, height - from);
+    for (int i = 0; i < length; i++) {
+      panel[i * WIDTH + column] = row0[start + i];
+      panel[i * WIDTH + column + 1] = row1[start + i];
+      panel[i * WIDTH + column + 2] = row2[start + i];
+      panel[i * WIDTH + column + 3] = row3[start + i];
+    }
+  }
+
+  private void reserve(int rows, int columns) {
+    int down = (rows - 1) / MOST_DEPTH + 1;
+    height = rows;
+    depth = (rows - 1) / down + 1;
+    across = (columns - 1) / WIDTH + 1;
+    int length = panels.length == 0 ? 0 : panels[0].length;
+    if (down * across > panels.length || depth * WIDTH > length) {
+      panels = new float[Math.max(down * across, panels.length)][Math.max(length, depth * WIDTH)];
+    }
+  }
+
+  /**
+   * Multiplies a block with this factor. Whole tiles are written, so a result that ends within one
+   * must end at the edge of its matrix.
+   *
+   * @param rows of the block and of the result
+   * @param add whether to add the product to the result instead of replacing it
+   */
+  void multiply(Block left, int rows, Block result, boolean add) {
+    for (int from = 0; from < height; from += depth) {
+      for (int i = 0; i < across; i++) {
+        float[] panel = panels[from / depth * across + i];
+        multiplyPanel(
+            left.right(from),
+            rows,
+            panel,
+            Math.min(depth, height - from),
+            result.right(i * WIDTH),
+            add || from > 0);
+      }
+    }
+  }
+
+  private void multiplyPanel(
+      Block left, int rows, float[] panel, int length, Block result, boolean add) {
+    float[][] factors = left.matrix().rows();
+    float[][] sums = result.matrix().rows();
+    int firstFactor = left.firstRow();
+    int from = left.column();
+    int firstSum = result.firstRow();
+    int column = result.column();
+    for (int row = 0; row < rows; row += Tile.HEIGHT) {
+      tile.compute(factors, firstFactor + row, from, panel, length);
+      if (add) {
+        tile.addTo(sums, firstSum + row, column);
+      } else {
+        tile.copyTo(sums, firstSum + row, column);
+      }
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.trainyard.simd;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.LANES;
+
+import io.trainyard.simd.OptimizerStep.Adam;
+import io.trainyard.simd.OptimizerStep.Nesterov;
+import java.nio.FloatBuffer;
+import jdk.incubator.vector.FloatVector;
+
+/** Applies one step of the optimizer to each piece of the gradient that it receives. */
+final class ParameterUpdate implements GradientReceiver {
+  /** The four arrays fit into the processor's first cache. */
+  private static final int STRETCH = 1024;
+
+  /** Products of such numbers, also with a small rate, are not yet subnormal. */
+  private static final float SMALLEST = 1e-16f;
+
+  private final FloatBuffer parameters;
+  private final FloatBuffer state;
+  private final OptimizerStep step;
+  private final float perItem;
+  private final float rate;
+  private final float[] gradients = new float[STRETCH];
+  private final float[] values = new float[STRETCH];
+  private final float[] means = new float[STRETCH];
+  private final float[] squares = new float[STRETCH];
+
+  ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
+    this.parameters = parameters;
+    this.state = state;
+    this.step = step;
+    this.perItem = 1f / items;
+    this.rate = (float) (step.learningRate() * biasCorrection(step));
+  }
+
+  /** Adam's moments start at zero. StrictMath gives the same bits on every computer. */
+  private static double biasCorrection(OptimizerStep step) {
+    double steps = step.iteration() + 1.0;
+    return step.rule() instanceof Adam adam
+        ? Math.sqrt(1 - StrictMath.pow(adam.beta2(), steps))
+            / (1 - StrictMath.pow(adam.beta1(), steps))
+        : 1;
+  }
+
+  @Override
+  public void accept(int parameter, float[] gradient, int from, int length, boolean weights) {
+    for (int done = 0; done < length; done += STRETCH) {
+      int stretch = Math.min(STRETCH, length - done);
+      System.arraycopy(gradient, from + done, gradients, 0, stretch);
+      update(parameter + done, stretch, weights);
+    }
+  }
+
+  private void update(int first, int length, boolean weights) {
+    parameters.get(first, values, 0, length);
+    state.get(first, means, 0, length);
+    regularise(
+        length,
+        weights ? (float) step.l2() : 0,
+        weights ? (float) (1 - step.learningRate() * step.decay()) : 1);
+    if (step.rule() instanceof Adam adam) {
+      state.get(parameters.limit() + first, squares, 0, length);
+      updateMoments(length, (float) adam.beta1(), (float) adam.beta2());
+      stepByMoments(length, (float) adam.epsilon());
+      state.put(parameters.limit() + first, squares, 0, length);
+    } else if (step.rule() instanceof Nesterov nesterov) {
+      stepByVelocity(length, (float) nesterov.momentum());
+    }
+    state.put(first, means, 0, length);
+    parameters.put(first, values, 0, length);
+  }
+
+  private void regularise(int length, float l2, float kept) {
+    FloatVector share = FloatVector.broadcast(FLOATS, perItem);
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector value = FloatVector.fromArray(FLOATS, values, i);
+      FloatVector gradient = FloatVector.fromArray(FLOATS, gradients, i).fma(share, value.mul(l2));
+      gradient.blend(0f, gradient.abs().lt(SMALLEST)).intoArray(gradients, i);
+      value.mul(kept).blend(0f, value.abs().lt(SMALLEST)).intoArray(values, i);
+    }
+  }
+
+  private void updateMoments(int length, float beta1, float beta2) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector gradient = FloatVector.fromArray(FLOATS, gradients, i);
+      FloatVector mean =
+          FloatVector.fromArray(FLOATS, means, i).mul(beta1).add(gradient.mul(1 - beta1));
+      FloatVector square = FloatVector.fromArray(FLOATS, squares, i).mul(beta2);
+      square = gradient.fma(gradient.mul(1 - beta2), square);
+      mean.blend(0f, mean.abs().lt(SMALLEST)).intoArray(means, i);
+      square.blend(0f, square.lt(SMALLEST * SMALLEST)).intoArray(squares, i);
+    }
+  }
+
+  private void stepByMoments(int length, float epsilon) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector size = FloatVector.fromArray(FLOATS, squares, i).sqrt().add(epsilon);
+      FloatVector change = FloatVector.fromArray(FLOATS, means, i).mul(rate).div(size);
+      FloatVector.fromArray(FLOATS, values, i).sub(change).intoArray(values, i);
+    }
+  }
+
+  private void stepByVelocity(int length, float momentum) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector descent = FloatVector.fromArray(FLOATS, gradients, i).mul(-rate);
+      FloatVector velocity = FloatVector.fromArray(FLOATS, means, i).mul(momentum).add(descent);
+      velocity.blend(0f, velocity.abs().lt(SMALLEST)).intoArray(means, i);
+      FloatVector.fromArray(FLOATS, values, i)
+          .add(velocity.mul(momentum).add(descent))
+          .intoArray(values, i);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.trainyard.simd;
+
+import io.trainyard.simd.Layer.Pass;
+import java.nio.FloatBuffer;
+import java.util.List;
+
+/**
+ * Learns and predicts with parameters that belong to somebody else, in the order of a DL4J network.
+ * A batch that needs too much heap passes the layers in slices. Their size depends only on the
+ * layers, so every computer gets the same bits. Not thread-safe.
+ */
+public final class SimdNetwork {
+  /** For the items of a slice: 64 MB. */
+  private static final long SLICE_NUMBERS = 16 << 20;
+
+  /** For the layers and one item: 160 MB. A lack of heap would end the process. */
+  private static final long MOST_NUMBERS = 40 << 20;
+
+  /** Larger slices are no faster, because they do not fit into the processor's cache. */
+  private static final int MOST_ITEMS = 128;
+
+  private final FloatBuffer parameters;
+  private final int inputs;
+  private final List<Layer> layers;
+  private final int sliceItems;
+  private final Matrix input = new Matrix();
+
+  /** Turns the output of the last layer for an item into its error, in place. */
+  @FunctionalInterface
+  public interface OutputError {
+    void compute(int item, float[] output);
+  }
+
+  /**
+   * What learning needs besides the parameters.
+   *
+   * @param state of the optimizer, see {@link OptimizerStep.Rule}
+   * @param gradient room for a number for each parameter
+   */
+  public record LearningMemory(FloatBuffer state, FloatBuffer gradient) {}
+
+  SimdNetwork(FloatBuffer parameters, int inputs, List<Layer> layers) {
+    this.parameters = parameters;
+    this.inputs = inputs;
+    this.layers = List.copyOf(layers);
+    long fitting = SLICE_NUMBERS / (heapNumbers(1) - heapNumbers(0));
+    this.sliceItems = (int) Math.max(1, Math.min(MOST_ITEMS, fitting));
+  }
+
+  /** If this is false, the network must not be used. */
+  public boolean fitsIntoHeap() {
+    return heapNumbers(Tile.HEIGHT) <= MOST_NUMBERS;
+  }
+
+  private long heapNumbers(int items) {
+    return (long) items * inputs
+        + layers.stream().mapToLong(layer -> layer.heapNumbers(items)).sum();
+  }
+
+  /** Returns the output of the last layer, item by item. */
+  public float[] predict(float[] features, int items) {
+    int outputs = layers.get(layers.size() - 1).outputs();
+    float[] result = new float[items * outputs];
+    for (int first = 0; first < items; first += sliceItems) {
+      Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0);
+      Matrix output = forward(features, pass);
+      for (int item = 0; item < pass.items(); item++) {
+        System.arraycopy(output.row(item), 0, result, (first + item) * outputs, outputs);
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Changes the parameters by one step.
+   *
+   * @param seed of the dropout
+   */
+  public void learn(
+      float[] features,
+      int items,
+      long seed,
+      OutputError error,
+      OptimizerStep step,
+      LearningMemory memory) {
+    GradientReceiver update = new ParameterUpdate(parameters, memory.state(), step, items);
+    GradientSum sum = new GradientSum(memory.gradient());
+    for (int first = 0; first < items; first += sliceItems) {
+      Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed);
+      Matrix output = forward(features, pass);
+      for (int item = 0; item < pass.items(); item++) {
+        error.compute(first + item, output.row(item));
+      }
+      backward(output, pass, sum.ofSlice(first == 0, first + sliceItems >= items, update));
+    }
+  }
+
+  private Matrix forward(float[] features, Pass pass) {
+    Matrix numbers = input.reserve(pass.items(), inputs);
+    for (int item = 0; item < pass.items(); item++) {
+      System.arraycopy(features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs);
+    }
+    for (Layer layer : layers) {
+      numbers = layer.forward(numbers, pass);
+    }
+    return numbers;
+  }
+
+  private void backward(Matrix outputError, Pass pass, GradientReceiver gradient) {
+    Matrix error = outputError;
+    for (int i = layers.size() - 1; i >= 0; i--) {
+      error = layers.get(i).backward(error, pass, gradient);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.trainyard.simd;
+
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the layers of a {@link SimdNetwork}, from the input on. */
+public final class SimdNetworkBuilder {
+  private final FloatBuffer parameters;
+  private final List<Integer> itemShape;
+  private final int inputs;
+  private final List<Layer> layers = new ArrayList<>();
+
+  /**
+   * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
+   */
+  public SimdNetworkBuilder(FloatBuffer parameters, List<Integer> itemShape) {
+    this.parameters = parameters;
+    this.itemShape = List.copyOf(itemShape);
+    this.inputs = itemShape.stream().reduce(1, Math::multiplyExact);
+  }
+
+  /** Starts the network with convolutions of 3x3 pixels, each with ReLU and 2x2 max pooling. */
+  public void addConvolutions(List<Integer> filters) {
+    layers.add(new ConvolutionLayers(nextParameters(), itemShape, filters));
+  }
+
+  /**
+   * @param lastOnly whether the output is that of the last step instead of a sequence
+   */
+  public void addLstm(int units, boolean lastOnly) {
+    int steps = itemShape.get(1);
+    layers.add(
+        new LstmLayer(
+            nextParameters(), new LstmLayer.Shape(outputs() / steps, steps, units, lastOnly)));
+  }
+
+  public void addDense(int units, boolean relu) {
+    layers.add(new DenseLayer(nextParameters(), outputs(), units, relu));
+  }
+
+  /**
+   * @param kept the share of the numbers that stay
+   */
+  public void addDropout(double kept) {
+    layers.add(new DropoutLayer(outputs(), kept, layers.size()));
+  }
+
+  /**
+   * @throws IllegalStateException if the layers do not have exactly the given parameters
+   */
+  public SimdNetwork build() {
+    int used = nextParameters().first();
+    if (used != parameters.limit()) {
+      throw new IllegalStateException(
+          "the layers have " + used + " of " + parameters.limit() + " parameters");
+    }
+    return new SimdNetwork(parameters, inputs, layers);
+  }
+
+  private LayerParameters nextParameters() {
+    return new LayerParameters(parameters, layers.stream().mapToInt(Layer::parameters).sum());
+  }
+
+  private int outputs() {
+    return layers.isEmpty() ? inputs : layers.get(layers.size() - 1).outputs();
+  }
+}

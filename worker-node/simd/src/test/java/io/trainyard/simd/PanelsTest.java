@@ -1,0 +1,60 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class PanelsTest {
+  /** Small whole numbers give exact sums. One object serves all shapes, as in a layer. */
+  @Test
+  void multipliesMatricesOfRandomShapes() {
+    SplittableRandom random = new SplittableRandom(1);
+    Panels panels = new Panels();
+    for (int i = 0; i < 60; i++) {
+      int rows = random.nextInt(1, 20);
+      int depth = random.nextInt(1, 500);
+      int columns = random.nextInt(1, 80);
+      Matrix left = wholeNumbers(rows, depth, random);
+      Matrix right = wholeNumbers(depth, columns, random);
+      if (random.nextBoolean()) {
+        panels.pack(right.whole(), depth, columns);
+      } else {
+        panels.packTransposed(
+            new Matrix().transpose(right.whole(), depth, columns).whole(), columns, depth);
+      }
+      Matrix twice = wholeNumbers(rows, columns, random);
+
+      panels.multiply(left.whole(), rows, twice.whole(), false);
+      panels.multiply(left.whole(), rows, twice.whole(), true);
+
+      for (int row = 0; row < rows; row++) {
+        assertThat(Arrays.copyOf(twice.row(row), columns))
+            .isEqualTo(twiceTheProduct(left.row(row), right, depth, columns));
+      }
+    }
+  }
+
+  private static float[] twiceTheProduct(float[] left, Matrix right, int depth, int columns) {
+    float[] sums = new float[columns];
+    for (int i = 0; i < depth; i++) {
+      for (int column = 0; column < columns; column++) {
+        sums[column] += 2 * left[i] * right.row(i)[column];
+      }
+    }
+    return sums;
+  }
+
+  /** The padding is NaN, which must not reach a result. */
+  private static Matrix wholeNumbers(int rows, int columns, SplittableRandom random) {
+    Matrix matrix = new Matrix().reserve(rows, columns);
+    Arrays.stream(matrix.rows()).forEach(row -> Arrays.fill(row, Float.NaN));
+    for (int row = 0; row < rows; row++) {
+      for (int column = 0; column < columns; column++) {
+        matrix.row(row)[column] = (float) random.nextInt(1, 5);
+      }
+    }
+    return matrix;
+  }
+}

@@ -1,0 +1,109 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.simd.SimdNetwork.LearningMemory;
+import java.nio.FloatBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The engine's tests compare these networks with DL4J's. */
+class SimdNetworkTest {
+  private static final OptimizerStep.Rule ADAM = new OptimizerStep.Adam(0.9, 0.999, 1e-8);
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** A helper must give the same bits as the owner, on any processor and before it is compiled. */
+  @Test
+  void convolutionsGiveTheSameBitsEverywhere() {
+    FloatBuffer parameters = FloatBuffer.wrap(numbers(588 + 7600 + 81 * 37 + 38 * 3));
+    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(3, 14, 13));
+    builder.addConvolutions(List.of(21, 40));
+    builder.addDense(37, true);
+    builder.addDropout(0.7);
+    builder.addDense(3, false);
+
+    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(969555316);
+  }
+
+  @Test
+  void lstmsGiveTheSameBitsEverywhere() {
+    FloatBuffer parameters = FloatBuffer.wrap(numbers(4 * 57 * 63 + 4 * 9 * 67 + 30));
+    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(5, 4));
+    builder.addLstm(57, false);
+    builder.addLstm(9, true);
+    builder.addDense(3, false);
+
+    assertThat(hashAfterLearning(builder.build(), parameters, 20)).isEqualTo(-1156093579);
+  }
+
+  @Test
+  void dropoutKeepsItsShareAndItsMeanAndPassesErrorsOnlyThere() {
+    DropoutLayer layer = new DropoutLayer(10_000, 0.8, 1);
+    Layer.Pass pass = new Layer.Pass(0, 2, true, 5);
+
+    Matrix output = layer.forward(ones(), pass);
+    Matrix error = layer.backward(ones(), pass, (parameter, piece, from, length, weights) -> {});
+
+    float[] first = Arrays.copyOf(output.row(0), 10_000);
+    double sum = 0;
+    for (float value : first) {
+      sum += value;
+    }
+    assertThat(first).containsOnly(0, 1.25f);
+    assertThat(sum).isCloseTo(10_000, within(200.0));
+    assertThat(error.row(0)).startsWith(first);
+    assertThat(Arrays.copyOf(output.row(1), 10_000)).isNotEqualTo(first);
+    assertThat(layer.forward(ones(), new Layer.Pass(0, 2, false, 5)).row(0)).containsOnly(1);
+  }
+
+  /** Without a gradient, the moments would shrink to subnormal numbers and stay there. */
+  @Test
+  void momentsWithoutGradientBecomeZero() {
+    FloatBuffer parameter = FloatBuffer.wrap(new float[] {1});
+    FloatBuffer moments = FloatBuffer.wrap(new float[] {1, 1e-31f});
+
+    for (int i = 0; i < 3_000; i++) {
+      new ParameterUpdate(parameter, moments, new OptimizerStep(ADAM, 1e-3, i, 0, 0), 1)
+          .accept(0, new float[1], 0, 1, true);
+    }
+
+    assertThat(moments.array()).containsOnly(0);
+  }
+
+  private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {
+    int count = parameters.limit();
+    LearningMemory memory =
+        new LearningMemory(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
+    for (int i = 0; i < 150; i++) {
+      // The larger batches take two slices.
+      int items = i % 50 == 0 ? 131 : 7;
+      network.learn(
+          numbers(items * inputs),
+          items,
+          i,
+          (item, output) -> output[item % 3] -= 1,
+          new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01),
+          memory);
+    }
+    assertThat(network.predict(numbers(inputs), 1)).doesNotContain(Float.NaN, 0);
+    return Arrays.hashCode(parameters.array());
+  }
+
+  private float[] numbers(int length) {
+    float[] numbers = new float[length];
+    for (int i = 0; i < length; i++) {
+      numbers[i] = (float) random.nextDouble(-0.3, 0.3);
+    }
+    return numbers;
+  }
+
+  private static Matrix ones() {
+    Matrix ones = new Matrix().reserve(2, 10_000);
+    Arrays.stream(ones.rows()).forEach(row -> Arrays.fill(row, 1));
+    return ones;
+  }
+}
