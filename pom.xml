@@ -11,6 +11,13 @@
   <name>Trainyard</name>
   <description>Distributed training of deep-learning classifiers, watched and steered live.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+
   <!-- Two modules build at a time (.mvn/maven.config). A module that uses the files of another must depend on it. -->
   <modules>
     <module>infra/dependencies</module>

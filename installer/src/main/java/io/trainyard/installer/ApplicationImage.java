@@ -56,6 +56,7 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
       copyCompose();
     }
     DirectoryTree.copy(sources.resolve("installer/src/linux/menu"), app.resolve("menu"), Set.of());
+    Files.copy(sources.resolve("LICENSE"), app.resolve("LICENSE"));
     writeNoticesAndBill();
     for (Path jar : jars()) {
       new SlimJar(jar, platform).rewrite();

@@ -29,6 +29,7 @@ record BomComponent(JsonNode json) {
     String group = text("group");
     return (group.isEmpty() ? "" : group + ":")
         + (text("name") + " " + text("version")).strip()
+        + (reference().startsWith("inside:") ? " (" + text("description") + ")" : "")
         + " · "
         + licences()
         + site();

@@ -58,6 +58,7 @@ public final class OpenApiDocument {
     ObjectNode info = document.putObject("info");
     info.put("title", "Trainyard " + role);
     info.put("version", version);
+    info.putObject("license").put("name", "Apache License 2.0").put("identifier", "Apache-2.0");
     info.put(
         "description",
         "Distributed training of deep-learning classifiers that can be watched and steered while"

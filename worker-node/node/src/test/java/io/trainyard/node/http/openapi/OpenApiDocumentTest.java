@@ -63,6 +63,15 @@ class OpenApiDocumentTest {
 
   @ParameterizedTest
   @EnumSource(Role.class)
+  void namesTheLicence(Role role) throws Exception {
+    JsonNode licence = document(role).at("/info/license");
+
+    assertThat(licence.path("name").asText()).isEqualTo("Apache License 2.0");
+    assertThat(licence.path("identifier").asText()).isEqualTo("Apache-2.0");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Role.class)
   void everyOperationHasTheRequiredFields(Role role) throws Exception {
     JsonNode document = document(role);
     assertThat(document.get("openapi").asText()).isEqualTo("3.1.0");
