@@ -20,7 +20,7 @@ import java.util.Optional;
 record MemoryCheck(long total, long available) {
   static final String NAME = "Memory";
 
-  /** Measured after a training; see docs/performance.md. */
+  /** The memory of all its processes after a training. */
   private static final long DEFAULT_CLUSTER = 2_400_000_000L;
 
   private static final long FULL_CLUSTER = 3_500_000_000L;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The folder with the unpacked native code of the maths library. Unpacking takes two seconds of
- * processor time and 445 MB. The library itself checks the folder and unpacks missing files.
+ * processor time and 470 MB. The library itself checks the folder and unpacks missing files.
  *
  * @param installation its folder is preferred
  * @param userFolder the user's folder, if the installation has none that fits

@@ -22,7 +22,8 @@ import java.util.Optional;
 /**
  * Keeps the services of the local cluster running. Starts the data services first and the nodes
  * once those are ready, restarts services with growing delays, and stops the nodes before the data
- * services. Changes only when {@link #tick} is called. For one thread.
+ * services. Starting the nodes earlier gains nothing on two cores, which the data services keep
+ * busy. Changes only when {@link #tick} is called. For one thread.
  */
 final class Supervisor {
   private static final int EXITS_UNTIL_FAILED = 2;

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Fits the default hyperparameters to the size of a dataset. A small dataset needs more epochs than
  * MNIST to learn anything; too many fit its noise, because the last epoch is the model. The values
- * for tables are measured; see docs/performance.md.
+ * for tables are measured with TableAccuracyBenchmark.
  */
 final class DefaultsForDatasetSize {
   /** A small dataset gets a batch size with about this number of iterations in an epoch. */

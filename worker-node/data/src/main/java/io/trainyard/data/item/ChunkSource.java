@@ -9,7 +9,10 @@ public interface ChunkSource {
   /** Loads and validates one chunk. Blocking. */
   Chunk load(int index) throws IOException;
 
-  /** Takes back a chunk that is not read any more; {@link #load} may overwrite its array. */
+  /**
+   * Takes back a chunk that is not read any more; {@link #load} may overwrite its array. With a new
+   * array for each chunk, garbage would fill the heap, and the process would grow.
+   */
   default void recycle(Chunk chunk) {}
 
   /**

@@ -166,7 +166,7 @@ public final class Network implements LearningNetwork {
         parameters, updater, network.getIterationCount(), network.getEpochCount());
   }
 
-  /** Copies everything that learning changes. Takes a few milliseconds; see docs/performance.md. */
+  /** Copies everything that learning changes. Takes about a millisecond for a default network. */
   @Override
   public NetworkState state() {
     NetworkState now = liveState();

@@ -32,7 +32,7 @@ public interface NetworkArchitecture {
 
   /**
    * For how many iterations several workers learn before they average their parameters. Balances
-   * the time that this takes against accuracy; see docs/performance.md.
+   * the time that this takes against accuracy; see docs/decisions/0011-helpers.md.
    */
   default int iterationsPerRound() {
     return 10;
