@@ -13,12 +13,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UTFDataFormatException;
-import java.nio.FloatBuffer;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -67,19 +69,26 @@ final class ModelFileReader {
   }
 
   /** The values are the last bytes of the entry. */
-  private static FloatBuffer mapped(ZipFile zip, int parameters) throws IOException {
+  private static ByteBuffer mapped(ZipFile zip, int parameters) throws IOException {
     Path copy = Files.createTempFile("trainyard-parameters", ".bin");
     try (InputStream in = open(zip, ModelFile.COEFFICIENTS, parameters)) {
       Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      try (FileChannel channel = FileChannel.open(copy)) {
+      try (FileChannel channel =
+          FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         long bytes = (long) parameters * Float.BYTES;
-        return channel
-            .map(FileChannel.MapMode.READ_ONLY, channel.size() - bytes, bytes)
-            .asFloatBuffer();
+        return littleEndian(
+            channel.map(FileChannel.MapMode.READ_WRITE, channel.size() - bytes, bytes));
       }
     } finally {
       Files.delete(copy);
     }
+  }
+
+  private static ByteBuffer littleEndian(ByteBuffer floats) {
+    for (int at = 0; at < floats.limit(); at += Float.BYTES) {
+      floats.putInt(at, Integer.reverseBytes(floats.getInt(at)));
+    }
+    return floats.order(ByteOrder.LITTLE_ENDIAN);
   }
 
   @FunctionalInterface

@@ -20,8 +20,7 @@ final class ByteItemInput {
     String bytes = graph.input(nameFor(shape), TensorType.UINT8, shape.dimensions());
     String floats =
         graph.add("Cast", List.of(bytes), OnnxAttribute.of("to", TensorType.FLOAT.number()));
-    String scaled =
-        graph.add("Mul", List.of(floats, graph.floats(List.of(), FloatContent.of(BYTE_SCALE))));
+    String scaled = graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
     return inNetworkOrder(graph, layout, scaled);
   }
 

@@ -102,7 +102,7 @@ final class ColumnInputs {
       NumberInput column = numbers.get(i);
       fills[i] = column.features().get(0).standardised(column.fill());
     }
-    return graph.floats(List.of(fills.length), FloatContent.of(fills));
+    return graph.floats(List.of(fills.length), fills);
   }
 
   /** Gives 1 for the value of the cell and 0 for the others; only zeros for an unknown value. */

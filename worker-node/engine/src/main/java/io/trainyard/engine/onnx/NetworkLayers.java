@@ -1,9 +1,8 @@
 package io.trainyard.engine.onnx;
 
-import java.nio.FloatBuffer;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.nio.ByteBuffer;
 import java.util.List;
+import onnx.Onnx.AttributeProto;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
@@ -16,6 +15,8 @@ import org.deeplearning4j.nn.conf.preprocessor.CnnToFeedForwardPreProcessor;
 import org.nd4j.linalg.activations.IActivation;
 import org.nd4j.linalg.activations.impl.ActivationReLU;
 import org.nd4j.linalg.activations.impl.ActivationSoftmax;
+import org.nd4j.shade.protobuf.ByteString;
+import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
 /**
  * Adds the layers of a DL4J network to a graph. DL4J stores all parameters in one row, layer by
@@ -25,16 +26,16 @@ final class NetworkLayers {
   private static final int LSTM_GATES = 4;
 
   private final OnnxGraph graph;
-  private final FloatBuffer parameters;
+  private final ByteBuffer parameters;
 
-  private NetworkLayers(OnnxGraph graph, FloatBuffer parameters) {
+  private NetworkLayers(OnnxGraph graph, ByteBuffer parameters) {
     this.graph = graph;
     this.parameters = parameters.duplicate();
   }
 
   /** Returns the output of the last layer for a tensor with items in the network's shape. */
   static String add(
-      OnnxGraph graph, MultiLayerConfiguration network, FloatBuffer parameters, String items) {
+      OnnxGraph graph, MultiLayerConfiguration network, ByteBuffer parameters, String items) {
     NetworkLayers layers = new NetworkLayers(graph, parameters);
     String tensor = items;
     for (int i = 0; i < network.getConfs().size(); i++) {
@@ -106,7 +107,7 @@ final class NetworkLayers {
     return graph.add("Reshape", List.of(all, graph.integers(0, -1, layer.getNOut())));
   }
 
-  private static ProtoMessage size(LSTM layer) {
+  private static AttributeProto size(LSTM layer) {
     return OnnxAttribute.of("hidden_size", layer.getNOut());
   }
 
@@ -117,21 +118,20 @@ final class NetworkLayers {
     String inputWeights = graph.floats(List.of(1, LSTM_GATES * units, in), nextGates(units * in));
     String recurrentWeights =
         graph.floats(List.of(1, LSTM_GATES * units, units), nextGates(units * units));
-    List<FloatBuffer> biases = new ArrayList<>(nextGates(units).parts());
     // ONNX adds a second row of biases, which DL4J does not have.
-    biases.add(FloatBuffer.allocate(LSTM_GATES * units));
-    String bothBiases = graph.floats(List.of(1, 2 * LSTM_GATES * units), new FloatContent(biases));
+    ByteString zeros = ByteString.copyFrom(new byte[LSTM_GATES * units * Float.BYTES]);
+    String bothBiases =
+        graph.floats(List.of(1, 2 * LSTM_GATES * units), nextGates(units).concat(zeros));
     return List.of(input, inputWeights, recurrentWeights, bothBiases);
   }
 
   /** DL4J's gates are candidate, forget, output, input; ONNX wants them the other way round. */
-  private FloatContent nextGates(int lengthOfGate) {
-    List<FloatBuffer> gates = new ArrayList<>();
+  private ByteString nextGates(int lengthOfGate) {
+    ByteString gates = ByteString.EMPTY;
     for (int gate = 0; gate < LSTM_GATES; gate++) {
-      gates.addAll(next(lengthOfGate).parts());
+      gates = next(lengthOfGate).concat(gates);
     }
-    Collections.reverse(gates);
-    return new FloatContent(gates);
+    return gates;
   }
 
   private String activated(BaseLayer layer, String input) {
@@ -148,10 +148,11 @@ final class NetworkLayers {
     throw new IllegalArgumentException("no ONNX for " + activation);
   }
 
-  private FloatContent next(int length) {
-    FloatBuffer part = parameters.slice(parameters.position(), length);
-    parameters.position(parameters.position() + length);
-    return new FloatContent(List.of(part));
+  /** A view, because one layer can have more weights than fit in the heap. */
+  private ByteString next(int floats) {
+    ByteBuffer part = parameters.slice(parameters.position(), floats * Float.BYTES);
+    parameters.position(parameters.position() + part.capacity());
+    return UnsafeByteOperations.unsafeWrap(part);
   }
 
   private static long[] longs(int[] numbers) {

@@ -1,40 +1,36 @@
 package io.trainyard.engine.onnx;
 
 import java.util.List;
+import java.util.stream.LongStream;
+import onnx.Onnx.AttributeProto;
+import onnx.Onnx.AttributeProto.AttributeType;
+import org.nd4j.shade.protobuf.ByteString;
+import org.nd4j.shade.protobuf.UnknownFieldSet;
 
-/** Creates the attributes of nodes. The numbers are those of ONNX's AttributeProto. */
+/** Creates the attributes of nodes. */
 final class OnnxAttribute {
-  private static final int NAME = 1;
-  private static final int INTEGER = 3;
-  private static final int INTEGERS = 8;
-  private static final int TEXTS = 9;
-  private static final int TYPE = 20;
-
-  private static final int TYPE_INTEGER = 2;
-  private static final int TYPE_INTEGERS = 7;
-  private static final int TYPE_TEXTS = 8;
-
   private OnnxAttribute() {}
 
-  static ProtoMessage of(String name, long value) {
-    return named(name, TYPE_INTEGER).number(INTEGER, value);
+  /** Not {@code setI}, which omits a 0: readers could then use the attribute's default. */
+  static AttributeProto of(String name, long value) {
+    UnknownFieldSet.Field integer = UnknownFieldSet.Field.newBuilder().addVarint(value).build();
+    UnknownFieldSet fields =
+        UnknownFieldSet.newBuilder().addField(AttributeProto.I_FIELD_NUMBER, integer).build();
+    return named(name, AttributeType.INT).setUnknownFields(fields).build();
   }
 
-  static ProtoMessage of(String name, long[] values) {
-    ProtoMessage attribute = named(name, TYPE_INTEGERS);
-    for (long value : values) {
-      attribute.number(INTEGERS, value);
-    }
-    return attribute;
+  static AttributeProto of(String name, long[] values) {
+    return named(name, AttributeType.INTS)
+        .addAllInts(LongStream.of(values).boxed().toList())
+        .build();
   }
 
-  static ProtoMessage of(String name, List<String> values) {
-    ProtoMessage attribute = named(name, TYPE_TEXTS);
-    values.forEach(value -> attribute.text(TEXTS, value));
-    return attribute;
+  static AttributeProto of(String name, List<String> values) {
+    List<ByteString> texts = values.stream().map(ByteString::copyFromUtf8).toList();
+    return named(name, AttributeType.STRINGS).addAllStrings(texts).build();
   }
 
-  private static ProtoMessage named(String name, int type) {
-    return new ProtoMessage().text(NAME, name).number(TYPE, type);
+  private static AttributeProto.Builder named(String name, AttributeType type) {
+    return AttributeProto.newBuilder().setName(name).setType(type);
   }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import onnx.Onnx.ModelProto;
 
 /** Converts a trained model to the content of an ONNX file. */
 final class OnnxConverter {
@@ -21,7 +22,7 @@ final class OnnxConverter {
    *
    * @param preparation how items are made from rows or pictures
    */
-  static ProtoContent of(ModelParameters model, Preparation preparation) {
+  static ModelProto of(ModelParameters model, Preparation preparation) {
     ModelProvenance provenance = model.provenance();
     NetworkLayout layout = provenance.layout();
     OnnxGraph graph = new OnnxGraph();

@@ -7,11 +7,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import onnx.Onnx.AttributeProto;
+import onnx.Onnx.GraphProto;
+import onnx.Onnx.ModelProto;
+import onnx.Onnx.NodeProto;
+import onnx.Onnx.TensorProto;
+import onnx.Onnx.TensorShapeProto;
+import onnx.Onnx.ValueInfoProto;
+import org.nd4j.shade.protobuf.ByteString;
 
 /**
  * Builds an ONNX graph: nodes that compute tensors from inputs and constants. Tensors are referred
- * to by name; each method returns the name of the tensor that it adds. The field numbers are those
- * of onnx.proto (https://github.com/onnx/onnx/blob/main/onnx/onnx.proto).
+ * to by name; each method returns the name of the tensor that it adds.
  */
 final class OnnxGraph {
   /** Versions that ONNX Runtime 1.8 and later know. */
@@ -22,7 +29,7 @@ final class OnnxGraph {
   private static final String ML = "ai.onnx.ml";
   private static final Set<String> OF_ML = Set.of("LabelEncoder");
 
-  private final ProtoMessage graph = new ProtoMessage().text(2, "model");
+  private final GraphProto.Builder graph = GraphProto.newBuilder().setName("model");
   private final Set<String> names = new HashSet<>();
   private final Map<String, Integer> repetitions = new HashMap<>();
 
@@ -33,7 +40,7 @@ final class OnnxGraph {
    */
   String input(String name, TensorType type, List<Integer> shape) {
     String own = unique(name);
-    graph.add(11, value(own, type, shape));
+    graph.addInput(value(own, type, shape));
     return own;
   }
 
@@ -41,80 +48,79 @@ final class OnnxGraph {
   String output(String name, String tensor, TensorType type, List<Integer> shape) {
     String own = unique(name);
     addNode("Identity", List.of(tensor), List.of(own));
-    graph.add(12, value(own, type, shape));
+    graph.addOutput(value(own, type, shape));
     return own;
   }
 
   /** Adds a node with one output. */
-  String add(String operator, List<String> inputs, ProtoMessage... attributes) {
+  String add(String operator, List<String> inputs, AttributeProto... attributes) {
     String output = unique(operator);
     addNode(operator, inputs, List.of(output), attributes);
     return output;
   }
 
   /** Adds a node whose first output is not needed, and returns the second one. */
-  String addForSecondOutput(String operator, List<String> inputs, ProtoMessage... attributes) {
+  String addForSecondOutput(String operator, List<String> inputs, AttributeProto... attributes) {
     String output = unique(operator);
     addNode(operator, inputs, List.of("", output), attributes);
     return output;
   }
 
   private void addNode(
-      String operator, List<String> inputs, List<String> outputs, ProtoMessage... attributes) {
-    ProtoMessage node = new ProtoMessage();
-    inputs.forEach(input -> node.text(1, input));
-    outputs.forEach(output -> node.text(2, output));
-    node.text(4, operator);
-    for (ProtoMessage attribute : attributes) {
-      node.add(5, attribute);
-    }
+      String operator, List<String> inputs, List<String> outputs, AttributeProto... attributes) {
+    NodeProto.Builder node = graph.addNodeBuilder().setOpType(operator);
+    node.addAllInput(inputs).addAllOutput(outputs).addAllAttribute(List.of(attributes));
     if (OF_ML.contains(operator)) {
-      node.text(7, ML);
+      node.setDomain(ML);
     }
-    graph.add(1, node);
   }
 
-  String floats(List<Integer> shape, FloatContent values) {
+  /** Adds floats that are little-endian already, without copying them. */
+  String floats(List<Integer> shape, ByteString values) {
     return constant(TensorType.FLOAT, shape, values);
+  }
+
+  String floats(List<Integer> shape, float... values) {
+    byte[] bytes = new byte[values.length * Float.BYTES];
+    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(values);
+    return floats(shape, ByteString.copyFrom(bytes));
   }
 
   String doubles(double... values) {
     byte[] bytes = new byte[values.length * Double.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asDoubleBuffer().put(values);
-    return constant(TensorType.DOUBLE, List.of(values.length), ProtoContent.of(bytes));
+    return constant(TensorType.DOUBLE, List.of(values.length), ByteString.copyFrom(bytes));
   }
 
   String integers(long... values) {
     byte[] bytes = new byte[values.length * Long.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(values);
-    return constant(TensorType.INT64, List.of(values.length), ProtoContent.of(bytes));
+    return constant(TensorType.INT64, List.of(values.length), ByteString.copyFrom(bytes));
   }
 
   String texts(List<String> values) {
-    String name = unique("constant");
-    ProtoMessage tensor = tensor(name, TensorType.STRING, List.of(values.size()));
-    values.forEach(value -> tensor.text(6, value));
-    graph.add(5, tensor);
-    return name;
+    TensorProto.Builder tensor = addConstant(TensorType.STRING, List.of(values.size()));
+    values.forEach(value -> tensor.addStringData(ByteString.copyFromUtf8(value)));
+    return tensor.getName();
   }
 
-  private String constant(TensorType type, List<Integer> shape, ProtoContent values) {
-    String name = unique("constant");
-    graph.add(5, tensor(name, type, shape).add(9, values));
-    return name;
+  private String constant(TensorType type, List<Integer> shape, ByteString values) {
+    return addConstant(type, shape).setRawData(values).getName();
   }
 
-  private static ProtoMessage tensor(String name, TensorType type, List<Integer> shape) {
-    ProtoMessage tensor = new ProtoMessage().text(8, name).number(2, type.number());
-    shape.forEach(length -> tensor.number(1, length));
-    return tensor;
+  private TensorProto.Builder addConstant(TensorType type, List<Integer> shape) {
+    TensorProto.Builder tensor = graph.addInitializerBuilder().setName(unique("constant"));
+    shape.forEach(tensor::addDims);
+    return tensor.setDataType(type.number());
   }
 
-  private static ProtoMessage value(String name, TensorType type, List<Integer> shape) {
-    ProtoMessage dimensions = new ProtoMessage().add(1, new ProtoMessage().text(2, "items"));
-    shape.forEach(length -> dimensions.add(1, new ProtoMessage().number(1, length)));
-    ProtoMessage tensor = new ProtoMessage().number(1, type.number()).add(2, dimensions);
-    return new ProtoMessage().text(1, name).add(2, new ProtoMessage().add(1, tensor));
+  private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
+    TensorShapeProto.Builder dimensions = TensorShapeProto.newBuilder();
+    dimensions.addDimBuilder().setDimParam("items");
+    shape.forEach(length -> dimensions.addDimBuilder().setDimValue(length));
+    ValueInfoProto.Builder value = ValueInfoProto.newBuilder().setName(name);
+    value.getTypeBuilder().getTensorTypeBuilder().setElemType(type.number()).setShape(dimensions);
+    return value.build();
   }
 
   /** Columns may have any name, even that of an output. */
@@ -127,16 +133,11 @@ final class OnnxGraph {
   }
 
   /** Returns the complete file. */
-  ProtoContent toModel(String version, Map<String, String> metadata) {
-    ProtoMessage model =
-        new ProtoMessage()
-            .number(1, FORMAT)
-            .add(8, new ProtoMessage().text(1, "").number(2, OPERATORS))
-            .add(8, new ProtoMessage().text(1, ML).number(2, ML_OPERATORS))
-            .text(2, "Trainyard")
-            .text(3, version)
-            .add(7, graph);
-    metadata.forEach((key, text) -> model.add(14, new ProtoMessage().text(1, key).text(2, text)));
-    return model;
+  ModelProto toModel(String version, Map<String, String> metadata) {
+    ModelProto.Builder model = ModelProto.newBuilder().setIrVersion(FORMAT).setGraph(graph);
+    model.addOpsetImportBuilder().setVersion(OPERATORS);
+    model.addOpsetImportBuilder().setDomain(ML).setVersion(ML_OPERATORS);
+    metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
+    return model.setProducerName("Trainyard").setProducerVersion(version).build();
   }
 }

@@ -1,12 +1,14 @@
 package io.trainyard.engine.onnx;
 
+import onnx.Onnx.TensorProto.DataType;
+
 /** The types of numbers and texts in a tensor, with their numbers in ONNX. */
 enum TensorType {
-  FLOAT(1),
-  UINT8(2),
-  INT64(7),
-  STRING(8),
-  DOUBLE(11);
+  FLOAT(DataType.FLOAT_VALUE),
+  UINT8(DataType.UINT8_VALUE),
+  INT64(DataType.INT64_VALUE),
+  STRING(DataType.STRING_VALUE),
+  DOUBLE(DataType.DOUBLE_VALUE);
 
   private final int number;
 

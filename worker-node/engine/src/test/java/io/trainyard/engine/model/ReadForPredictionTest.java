@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.ModelType;
 import java.io.IOException;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,8 +51,8 @@ class ReadForPredictionTest {
 
     ModelParameters read = ModelFile.readParameters(file);
 
-    float[] values = new float[read.values().remaining()];
-    read.values().get(values);
+    float[] values = new float[read.values().remaining() / Float.BYTES];
+    read.values().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(values);
     assertThat(values).isEqualTo(model.network().parameters());
     assertThat(read.provenance()).isEqualTo(model.provenance());
   }

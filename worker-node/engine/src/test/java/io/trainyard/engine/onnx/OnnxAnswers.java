@@ -9,8 +9,6 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.engine.model.TrainedModel;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -21,12 +19,9 @@ record OnnxAnswers(String[] labels, float[][] probabilities) {
 
   /** Converts a model and asks it. Closes the inputs. */
   static OnnxAnswers of(TrainedModel model, Preparation preparation, Map<String, OnnxTensor> inputs)
-      throws OrtException, IOException {
-    ProtoContent content = OnnxConverter.of(TrainedSamples.parameters(model), preparation);
-    ByteArrayOutputStream file = new ByteArrayOutputStream();
-    content.writeTo(file);
-    assertThat(content.size()).isEqualTo(file.size());
-    try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file.toByteArray());
+      throws OrtException {
+    byte[] file = OnnxConverter.of(TrainedSamples.parameters(model), preparation).toByteArray();
+    try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);
         OrtSession.Result result = session.run(inputs)) {
       return new OnnxAnswers(
           (String[]) result.get(0).getValue(), (float[][]) result.get(1).getValue());

@@ -11,7 +11,8 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.model.TrainedModel;
-import java.nio.FloatBuffer;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -53,8 +54,10 @@ final class TrainedSamples {
   }
 
   static ModelParameters parameters(TrainedModel model) {
-    return new ModelParameters(
-        model.provenance(), FloatBuffer.wrap(model.network().state().parameters().toArray()));
+    float[] values = model.network().state().parameters().toArray();
+    ByteBuffer bytes = ByteBuffer.allocate(values.length * Float.BYTES);
+    bytes.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(values);
+    return new ModelParameters(model.provenance(), bytes);
   }
 
   /** Random items of bytes, each with its own brightness. */
@@ -72,7 +75,7 @@ final class TrainedSamples {
     return items;
   }
 
-  private static ModelProvenance provenance(
+  static ModelProvenance provenance(
       ModelType type,
       ItemShape shape,
       int classes,
