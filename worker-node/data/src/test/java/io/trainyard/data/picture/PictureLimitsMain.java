@@ -145,12 +145,13 @@ final class PictureLimitsMain {
     return jpeg.array();
   }
 
-  /** A TIFF header with width, height and bits; all pixels are in one strip. */
+  /** A TIFF header with width, height, bits, and place and length of the only strip. */
   private static byte[] tiff(int columns, int rows) {
-    ByteBuffer tiff = ByteBuffer.allocate(50);
-    tiff.put("MM\0*".getBytes(StandardCharsets.US_ASCII)).putInt(8).putShort((short) 3);
-    for (int[] tag : new int[][] {{256, columns}, {257, rows}, {258, 8}}) {
-      tiff.putShort((short) tag[0]).putShort((short) 4).putInt(1).putInt(tag[1]);
+    int[][] tags = {{256, columns}, {257, rows}, {258, 8}, {273, 8}, {279, 1}};
+    ByteBuffer tiff = ByteBuffer.allocate(74);
+    tiff.put("MM\0*".getBytes(StandardCharsets.US_ASCII)).putInt(8).putShort((short) tags.length);
+    for (int[] tag : tags) {
+      tiff.putShort((short) tag[0]).putShort((short) 3).putInt(1).putInt(tag[1] << Short.SIZE);
     }
     return tiff.array();
   }

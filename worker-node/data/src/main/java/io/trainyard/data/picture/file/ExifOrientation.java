@@ -1,5 +1,9 @@
 package io.trainyard.data.picture.file;
 
+import com.drew.imaging.tiff.TiffProcessingException;
+import java.io.IOException;
+import java.util.Optional;
+
 /**
  * Turns pictures upright. Cameras store pixels as the sensor saw them, and note in the EXIF data
  * how the camera was held: 1 upright, 3 upside down, 6 and 8 on its side, the others mirrored.
@@ -7,18 +11,17 @@ package io.trainyard.data.picture.file;
 final class ExifOrientation {
   private static final int UPRIGHT = 1;
   private static final int MAX = 8;
-  private static final int ORIENTATION_TAG = 0x112;
 
   private ExifOrientation() {}
 
   /** Returns the orientation, 1 to 8; 1 if the file does not have a valid one. */
   static int of(PictureFormat format, byte[] file) {
     try {
-      return ExifBlock.in(format, file)
-          .map(exif -> (int) new TiffDirectory(exif).value(ORIENTATION_TAG, UPRIGHT))
-          .filter(value -> value >= UPRIGHT && value <= MAX)
-          .orElse(UPRIGHT);
-    } catch (ArithmeticException | IllegalArgumentException | IndexOutOfBoundsException e) {
+      Optional<Integer> start = ExifBlock.startIn(format, file);
+      Optional<Integer> tag =
+          start.isEmpty() ? Optional.empty() : OrientationTag.read(file, start.get());
+      return tag.filter(value -> value >= UPRIGHT && value <= MAX).orElse(UPRIGHT);
+    } catch (IOException | TiffProcessingException | RuntimeException e) {
       // Damaged EXIF data does not make the picture unreadable.
       return UPRIGHT;
     }

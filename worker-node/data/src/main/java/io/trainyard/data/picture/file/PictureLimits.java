@@ -1,6 +1,7 @@
 package io.trainyard.data.picture.file;
 
 import io.trainyard.contract.dataset.ImportNote;
+import java.io.IOException;
 
 /** Limits that keep memory and time small, whatever a picture file claims to contain. */
 final class PictureLimits {
@@ -15,8 +16,9 @@ final class PictureLimits {
 
   private PictureLimits() {}
 
-  /** Checks what the decoders trust, before they see the file. */
-  static void checkStructure(PictureFormat format, byte[] file) throws UnreadablePictureException {
+  /** Checks what the decoders trust, before they decode a pixel. */
+  static void checkStructure(PictureFormat format, byte[] file)
+      throws IOException, UnreadablePictureException {
     switch (format) {
       case PNG -> PngChunkCheck.check(file);
       case JPEG -> JpegScans.check(file);

@@ -1,6 +1,8 @@
 package io.trainyard.data.picture.file;
 
-import java.nio.ByteBuffer;
+import java.io.IOException;
+import javax.imageio.ImageReader;
+import javax.imageio.ImageTypeSpecifier;
 
 /**
  * Checks the size of a TIFF's strips or tiles, because the decoder holds one of them completely in
@@ -8,30 +10,31 @@ import java.nio.ByteBuffer;
  */
 final class TiffBlockCheck {
   private static final long MAX_BYTES = 64L << 20;
-  private static final int WIDTH = 256;
-  private static final int HEIGHT = 257;
-  private static final int BITS = 258;
-  private static final int SAMPLES = 277;
-  private static final int ROWS_PER_STRIP = 278;
-  private static final int TILE_WIDTH = 322;
-  private static final int TILE_HEIGHT = 323;
 
   private TiffBlockCheck() {}
 
-  static void check(byte[] file) throws UnreadablePictureException {
-    TiffDirectory directory = new TiffDirectory(ByteBuffer.wrap(file));
-    long height = directory.value(HEIGHT, 0);
-    long rows =
-        directory.value(TILE_HEIGHT, Math.min(height, directory.value(ROWS_PER_STRIP, height)));
-    long columns = directory.value(TILE_WIDTH, directory.value(WIDTH, 0));
-    long pixelBytes =
-        directory.value(SAMPLES, 1) * Math.max(1, directory.value(BITS, 1) / Byte.SIZE);
-    // A double, because the product may exceed the largest long.
-    if ((double) rows * columns * pixelBytes > MAX_BYTES) {
-      throw new UnreadablePictureException(
-          "is a TIFF with parts of more than "
-              + (MAX_BYTES >> 20)
-              + " MB: export it as JPEG or PNG");
+  static void check(byte[] file) throws IOException, UnreadablePictureException {
+    ImageReader reader = PictureFormat.TIFF.reader();
+    try {
+      reader.setInput(new PictureInput(PictureFormat.TIFF, file), true, true);
+      if (blockBytes(reader) > MAX_BYTES) {
+        throw new UnreadablePictureException(
+            "is a TIFF with parts of more than "
+                + (MAX_BYTES >> 20)
+                + " MB: export it as JPEG or PNG");
+      }
+    } finally {
+      reader.dispose();
     }
+  }
+
+  /** A double, because the product may exceed the largest long. */
+  private static double blockBytes(ImageReader reader) throws IOException {
+    long rows = Integer.toUnsignedLong(reader.getTileHeight(0));
+    long columns = Integer.toUnsignedLong(reader.getTileWidth(0));
+    long usedRows = reader.isImageTiled(0) ? rows : Math.min(rows, reader.getHeight(0));
+    ImageTypeSpecifier pixel = reader.getRawImageType(0);
+    int bandBytes = Math.max(1, pixel.getBitsPerBand(0) / Byte.SIZE);
+    return (double) usedRows * columns * pixel.getNumBands() * bandBytes;
   }
 }
