@@ -1,9 +1,12 @@
 package io.trainyard.node.http.openapi;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
@@ -49,7 +52,14 @@ public final class OpenApiDocument {
 
   /** The document as YAML. */
   public static String yaml(ServedRoutes servedRoutes, String version) {
-    return YamlWriter.write(new OpenApiDocument(servedRoutes, version).write());
+    try {
+      return YAMLMapper.builder()
+          .disable(Feature.SPLIT_LINES, Feature.WRITE_DOC_START_MARKER)
+          .build()
+          .writeValueAsString(new OpenApiDocument(servedRoutes, version).write());
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private ObjectNode write() {
