@@ -4,7 +4,9 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisFuture;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.TimeoutOptions;
@@ -18,14 +20,17 @@ import io.lettuce.core.resource.ClientResources;
 import io.trainyard.node.cache.RedisSettings;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges large values with other workers through Redis. Everything expires after a minute, so a
  * worker that fails leaves nothing behind. Has a connection of its own, because a command that
- * waits blocks all later ones. Connects when it is first used. Thread-safe; its methods block and
- * throw a {@link RedisException} if Redis does not answer.
+ * waits blocks all later ones. Connects when it is first used, and again after a command has timed
+ * out. Thread-safe; its methods block and throw a {@link RedisException} if Redis does not answer.
  */
 public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private static final Duration EXPIRY = Duration.ofMinutes(1);
@@ -33,10 +38,14 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final double MILLIS = 1_000;
 
+  /** Redis before 7.0.8 can round a wait down by a millisecond, and takes 0 as "for ever". */
+  private static final Duration SHORTEST_WAIT = Duration.ofMillis(2);
+
   private final RedisSettings settings;
+  private final AtomicReference<@Nullable StatefulRedisConnection<String, byte[]>> connection =
+      new AtomicReference<>();
   private @Nullable ClientResources resources;
   private @Nullable RedisClient client;
-  private @Nullable StatefulRedisConnection<String, byte[]> connection;
 
   public RedisExchange(RedisSettings settings) {
     this.settings = settings;
@@ -44,47 +53,70 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
 
   @Override
   public void put(String key, byte[] value) {
-    var unused = connection().async().set(key, value, SetArgs.Builder.ex(EXPIRY));
+    send(redis -> redis.set(key, value, SetArgs.Builder.ex(EXPIRY)));
   }
 
   @Override
   public Optional<byte[]> get(String key) {
-    return Optional.ofNullable(commands().get(key));
+    return Optional.ofNullable(ask(redis -> redis.get(key)));
   }
 
   @Override
   public void push(String list, byte[] value) {
-    RedisAsyncCommands<String, byte[]> commands = connection().async();
-    var unused = commands.rpush(list, value);
-    var unusedToo = commands.expire(list, EXPIRY);
+    send(redis -> redis.rpush(list, value));
+    send(redis -> redis.expire(list, EXPIRY));
   }
 
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
-    if (patience.toMillis() <= 0) {
-      return Optional.ofNullable(commands().lpop(list));
+    if (patience.compareTo(SHORTEST_WAIT) < 0) {
+      return Optional.ofNullable(ask(redis -> redis.lpop(list)));
     }
-    @Nullable KeyValue<String, byte[]> taken = commands().blpop(patience.toMillis() / MILLIS, list);
+    @Nullable KeyValue<String, byte[]> taken =
+        ask(redis -> redis.blpop(patience.toMillis() / MILLIS, list));
     return taken == null ? Optional.empty() : Optional.ofNullable(taken.getValueOrElse(null));
   }
 
   @Override
   public void delete(String... keys) {
-    commands().unlink(keys);
+    ask(redis -> redis.unlink(keys));
   }
 
-  private RedisCommands<String, byte[]> commands() {
-    return connection().sync();
+  private <T> @Nullable T ask(Function<RedisCommands<String, byte[]>, T> command) {
+    StatefulRedisConnection<String, byte[]> used = connection();
+    try {
+      return command.apply(used.sync());
+    } catch (RedisException e) {
+      dropIfTimedOut(used, e);
+      throw e;
+    } catch (CancellationException e) {
+      throw new RedisException("the connection was closed", e);
+    }
+  }
+
+  private void send(Function<RedisAsyncCommands<String, byte[]>, RedisFuture<?>> command) {
+    StatefulRedisConnection<String, byte[]> used = connection();
+    command.apply(used.async()).whenComplete((answer, failure) -> dropIfTimedOut(used, failure));
+  }
+
+  /** Later commands would wait behind the one that hangs. Takes no lock: Lettuce calls it, too. */
+  private void dropIfTimedOut(
+      StatefulRedisConnection<String, byte[]> used, @Nullable Throwable failure) {
+    if (failure instanceof RedisCommandTimeoutException && connection.compareAndSet(used, null)) {
+      var unused = used.closeAsync();
+    }
   }
 
   private synchronized StatefulRedisConnection<String, byte[]> connection() {
-    if (connection == null) {
+    StatefulRedisConnection<String, byte[]> current = connection.get();
+    if (current == null) {
       if (client == null) {
         client = createClient();
       }
-      connection = client.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE));
+      current = client.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE));
+      connection.set(current);
     }
-    return connection;
+    return current;
   }
 
   private RedisClient createClient() {
