@@ -1,6 +1,7 @@
 package io.trainyard.cli.compare;
 
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
@@ -8,6 +9,7 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
+import io.trainyard.contract.score.ScoreMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -32,8 +34,10 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     }
     curve(table, "train loss", Outcome::trainLoss, QuantityFormat::loss);
     curve(table, "validation loss", Outcome::validationLoss, QuantityFormat::loss);
-    curve(table, "validation accuracy", Outcome::validationAccuracy, QuantityFormat::percent);
-    row(table, "test accuracy", outcome -> text(outcome.testAccuracy(), QuantityFormat::percent));
+    comparison.outcomes().stream()
+        .map(Outcome::scoreMetric)
+        .distinct()
+        .forEach(metric -> scores(table, metric));
     row(table, "test loss", outcome -> text(outcome.testLoss(), QuantityFormat::loss));
     row(table, "items/s", outcome -> text(outcome.imagesPerSecond(), ComparisonText::whole));
     row(table, "time", outcome -> text(outcome.seconds(), QuantityFormat::seconds));
@@ -52,6 +56,19 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
       titles.add(">" + io.trainyard.contract.codec.Words.printable(name == null ? NONE : name));
     }
     return titles.toArray(String[]::new);
+  }
+
+  /** Runs with another metric have no values in these rows. */
+  private void scores(Table table, ScoreMetric metric) {
+    curve(
+        table,
+        "validation " + metric.word(),
+        o -> o.scoreMetric() == metric ? o.validationScores() : null,
+        value -> ScoreText.value(metric.of(value)));
+    row(
+        table,
+        "test " + metric.word(),
+        o -> o.scoreMetric() == metric ? ScoreText.value(o.testScore()) : NONE);
   }
 
   private void curve(

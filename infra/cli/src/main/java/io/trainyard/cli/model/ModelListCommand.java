@@ -3,6 +3,7 @@ package io.trainyard.cli.model;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
@@ -38,15 +39,16 @@ public final class ModelListCommand extends ClusterCommand {
 
   private Table table(ModelList models, DatasetNames datasets) {
     TimeFormat timeFormat = new TimeFormat(context.clock());
+    String score = ScoreText.title(models.models().stream().map(m -> m.testScore().metric()));
     Table table =
-        new Table("ID", "MODEL", "~DATASET", ">ACCURACY", ">SIZE", "~RUN", "~LABELS", "CREATED");
+        new Table("ID", "MODEL", "~DATASET", ">" + score, ">SIZE", "~RUN", "~LABELS", "CREATED");
     for (ModelView model : models.models()) {
       String name = model.runName();
       table.row(
           "%.12s".formatted(model.id()),
           model.model().name(),
           datasets.of(model.dataset(), model.datasetId()),
-          QuantityFormat.percent(model.testAccuracy()),
+          ScoreText.value(model.testScore()),
           QuantityFormat.bytes(model.bytes()),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),

@@ -4,6 +4,7 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
@@ -20,6 +21,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.contract.telemetry.LogLine;
 import java.time.Instant;
@@ -133,14 +135,14 @@ final class RunDetailsPrinter {
   }
 
   private void checkpoint(Checkpoint saved) {
-    Double accuracy = saved.validationAccuracy();
+    Score score = saved.validationScore();
     line(
         "checkpoint",
         "iteration %s, epoch %s%s, %s, %s"
             .formatted(
                 QuantityFormat.count(saved.iteration()),
                 saved.epoch(),
-                accuracy == null ? "" : ", validation accuracy " + QuantityFormat.percent(accuracy),
+                score == null ? "" : ", validation " + ScoreText.named(score),
                 QuantityFormat.bytes(saved.bytes()),
                 saved.blobId()));
   }
@@ -162,11 +164,11 @@ final class RunDetailsPrinter {
   }
 
   private void result(RunResult result) {
-    Double validation = result.validationAccuracy();
+    Score validation = result.validationScore();
     RunResultText text = new RunResultText(result);
-    line("result", text.accuracy());
+    line("result", text.score());
     if (validation != null) {
-      line("validation", QuantityFormat.percent(validation) + " after the " + modelEpoch(result));
+      line("validation", ScoreText.value(validation) + " after the " + modelEpoch(result));
     }
     LearnedEpochsText.of(run).ifPresent(epochs -> line("epochs", epochs));
     line("time", text.times());

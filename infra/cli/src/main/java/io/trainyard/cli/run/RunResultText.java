@@ -1,17 +1,18 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 
 /** Formats the result of a run for people. */
 public record RunResultText(RunResult result) {
-  public String accuracy() {
+  public String score() {
     long items =
         result.confusion().stream().flatMap(java.util.List::stream).mapToLong(i -> i).sum();
-    return "test accuracy %s on %s test items, loss %s"
+    return "test %s on %s test items, loss %s"
         .formatted(
-            QuantityFormat.percent(result.testAccuracy()),
+            ScoreText.named(result.testScore()),
             QuantityFormat.count(items),
             QuantityFormat.loss(result.testLoss()));
   }

@@ -1,6 +1,7 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
@@ -10,6 +11,7 @@ import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,7 +82,7 @@ final class RunTable {
 
   private Row row(SearchView search) {
     String name = search.name();
-    Double best = search.bestAccuracy();
+    Score best = search.bestScore();
     String trials = "search, " + search.endedTrials() + "/" + search.runs() + " trials";
     return new Row(
         search.submittedAt(),
@@ -91,7 +93,7 @@ final class RunTable {
             search.model().name(),
             datasets.of(search.dataset(), null),
             search.state().name(),
-            best == null ? trials : trials + ", best " + QuantityFormat.percent(best)));
+            best == null ? trials : trials + ", best " + ScoreText.value(best)));
   }
 
   private static Row row(RunView run, DatasetNames datasets) {
@@ -115,7 +117,7 @@ final class RunTable {
   private static String progress(RunView run) {
     RunResult result = run.result();
     if (result != null) {
-      return QuantityFormat.percent(result.testAccuracy()) + " accuracy";
+      return ScoreText.withUnit(result.testScore());
     }
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {

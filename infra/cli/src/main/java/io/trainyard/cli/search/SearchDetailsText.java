@@ -47,7 +47,7 @@ final class SearchDetailsText {
       lines.add("The best model has the label " + Words.safe(search.label()) + ".");
     }
     if (search.command() != null) {
-      // A trial that failed or was stopped can have a higher accuracy in the table.
+      // A trial that failed or was stopped can have a better score in the table.
       String trial =
           best(search)
               .map(best -> "trial " + best.number() + ", the best one")

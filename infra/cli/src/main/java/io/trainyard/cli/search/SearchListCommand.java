@@ -2,7 +2,7 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
-import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
@@ -42,7 +42,6 @@ public final class SearchListCommand extends ClusterCommand {
         new Table("SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST", "AGE");
     for (SearchView search : searches.searches()) {
       String name = search.name();
-      Double best = search.bestAccuracy();
       table.row(
           "%.10s".formatted(search.searchId()),
           name == null ? "-" : name,
@@ -50,7 +49,7 @@ public final class SearchListCommand extends ClusterCommand {
           datasets.of(search.dataset(), null),
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),
-          best == null ? "-" : QuantityFormat.percent(best),
+          ScoreText.value(search.bestScore()),
           timeFormat.age(search.submittedAt()));
     }
     return table;

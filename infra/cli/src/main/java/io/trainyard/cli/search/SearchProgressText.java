@@ -4,8 +4,10 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
@@ -65,11 +67,10 @@ final class SearchProgressText implements SearchProgressView {
   }
 
   private static String describe(TrialView best) {
-    Double accuracy = best.validationAccuracy();
     return "Trial %s is the best so far: %s after epoch %s, with %s"
         .formatted(
             best.number(),
-            accuracy == null ? "-" : QuantityFormat.percent(accuracy),
+            ScoreText.value(best.validationScore()),
             best.epochs(),
             Words.safe(HyperparameterText.of(best.settings())));
   }
@@ -90,9 +91,9 @@ final class SearchProgressText implements SearchProgressView {
 
   private static List<String> details(SearchView now) {
     List<String> details = new ArrayList<>();
-    Double accuracy = now.bestAccuracy();
-    if (accuracy != null) {
-      details.add("best " + QuantityFormat.percent(accuracy));
+    Score best = now.bestScore();
+    if (best != null) {
+      details.add("best " + ScoreText.value(best));
     }
     long running = now.trials().stream().filter(trial -> trial.state() == RunState.RUNNING).count();
     details.add(running + " running");
@@ -106,7 +107,8 @@ final class SearchProgressText implements SearchProgressView {
     List<TrialView> trials = TrialTable.ranked(search.trials());
     if (!trials.isEmpty()) {
       int shown = Math.min(SHOWN_TRIALS, trials.size());
-      TrialTable.lines(trials.subList(0, shown), output).forEach(output::print);
+      TrialTable.lines(trials.subList(0, shown), search.scoreMetric(), output)
+          .forEach(output::print);
       if (shown < trials.size()) {
         output.printSentence(
             "These are the best %s of %s trials; `trainyard search show %s` lists all."

@@ -69,7 +69,8 @@ public final class SearchShowCommand extends ClusterCommand {
     line("ended", view.endedAt() == null ? null : timeFormat.full(view.endedAt()));
     if (!view.trials().isEmpty()) {
       output.print("");
-      TrialTable.lines(TrialTable.ranked(view.trials()), output).forEach(output::print);
+      TrialTable.lines(TrialTable.ranked(view.trials()), view.scoreMetric(), output)
+          .forEach(output::print);
       output.print("");
     }
     SearchDetailsText.outcome(view).forEach(output::print);

@@ -2,9 +2,11 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
-import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.TrialView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,41 +14,37 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Formats trials as a table with a column for each hyperparameter that varies. */
 final class TrialTable {
   private static final int COLUMNS = 80;
-  private static final List<String> TITLES =
-      List.of(">TRIAL", "RUN", "STATE", ">EPOCHS", ">ACCURACY");
 
   private TrialTable() {}
 
-  /** The trials with the best validation accuracy first, and those without one last. */
+  /** The trials with the best validation score first, and those without one last. */
   static List<TrialView> ranked(List<TrialView> trials) {
-    Comparator<@Nullable Double> highestFirst = Comparator.nullsLast(Comparator.reverseOrder());
     return trials.stream()
-        .sorted(Comparator.comparing(TrialView::validationAccuracy, highestFirst))
+        .sorted(Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST))
         .toList();
   }
 
   /** The table; if it is too wide, one column has all hyperparameters. */
-  static List<String> lines(List<TrialView> trials, TerminalOutput output) {
+  static List<String> lines(List<TrialView> trials, ScoreMetric metric, TerminalOutput output) {
     List<String> keys =
         trials.stream().flatMap(trial -> trial.settings().keySet().stream()).distinct().toList();
-    List<String> lines = separate(trials, keys).lines(Style.PLAIN);
+    List<String> lines = separate(trials, metric, keys).lines(Style.PLAIN);
     int width = output.interactive() ? output.width().getAsInt() : COLUMNS;
     if (lines.stream().allMatch(line -> line.length() <= width)) {
-      return separate(trials, keys).lines(output.style());
+      return separate(trials, metric, keys).lines(output.style());
     }
-    Table together = together(trials);
+    Table together = together(trials, metric);
     return (output.interactive() ? output.fit(together) : together).lines(output.style());
   }
 
-  private static Table separate(List<TrialView> trials, List<String> keys) {
+  private static Table separate(List<TrialView> trials, ScoreMetric metric, List<String> keys) {
     Stream<String> titles =
         keys.stream().map(key -> ">" + HyperparameterText.name(key).toUpperCase(Locale.ROOT));
-    Table table = new Table(Stream.concat(TITLES.stream(), titles).toArray(String[]::new));
+    Table table = table(metric, titles);
     for (TrialView trial : trials) {
       List<String> cells = cells(trial);
       Map<String, Object> settings = trial.settings();
@@ -59,10 +57,8 @@ final class TrialTable {
     return table;
   }
 
-  private static Table together(List<TrialView> trials) {
-    Table table =
-        new Table(
-            Stream.concat(TITLES.stream(), Stream.of("~HYPERPARAMETERS")).toArray(String[]::new));
+  private static Table together(List<TrialView> trials, ScoreMetric metric) {
+    Table table = table(metric, Stream.of("~HYPERPARAMETERS"));
     for (TrialView trial : trials) {
       List<String> cells = cells(trial);
       cells.add(HyperparameterText.of(trial.settings()));
@@ -71,8 +67,13 @@ final class TrialTable {
     return table;
   }
 
+  private static Table table(ScoreMetric metric, Stream<String> lastTitles) {
+    String score = ">" + ScoreText.title(Stream.of(metric));
+    Stream<String> titles = Stream.of(">TRIAL", "RUN", "STATE", ">EPOCHS", score);
+    return new Table(Stream.concat(titles, lastTitles).toArray(String[]::new));
+  }
+
   private static List<String> cells(TrialView trial) {
-    Double accuracy = trial.validationAccuracy();
     return new ArrayList<>(
         List.of(
             Integer.toString(trial.number()),
@@ -80,6 +81,6 @@ final class TrialTable {
             "%.10s".formatted(trial.runId()),
             trial.state().name(),
             Integer.toString(trial.epochs()),
-            accuracy == null ? "-" : QuantityFormat.percent(accuracy)));
+            ScoreText.value(trial.validationScore())));
   }
 }

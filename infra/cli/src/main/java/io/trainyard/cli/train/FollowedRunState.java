@@ -7,6 +7,7 @@ import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch 0 before the first iteration, like {@code iteration}
  * @param loss of a recent batch
- * @param validationAccuracy of the last complete epoch, 0 to 1
+ * @param validationScore of the last complete epoch
  * @param workers those that learn the run together; null if it is one
  */
 record FollowedRunState(
@@ -33,7 +34,7 @@ record FollowedRunState(
     long iteration,
     long totalIterations,
     @Nullable Double loss,
-    @Nullable Double validationAccuracy,
+    @Nullable Score validationScore,
     double imagesPerSecond,
     @Nullable RunWorkers workers) {
 
@@ -106,7 +107,7 @@ record FollowedRunState(
         current.iteration,
         totalIterations,
         current.loss,
-        current.validationAccuracy,
+        current.validationScore,
         current.imagesPerSecond,
         current.workers);
   }
@@ -129,7 +130,7 @@ record FollowedRunState(
         point.iteration(),
         point.totalIterations(),
         point.loss(),
-        validationAccuracy,
+        validationScore,
         smoothed(point.imagesPerSecond()),
         workersAt(point));
   }
@@ -157,7 +158,7 @@ record FollowedRunState(
         // A run that stops early ends before the total that its last iterations stated.
         point.epoch() == point.epochs() ? point.iteration() : totalIterations,
         point.trainLoss(),
-        point.validationAccuracy(),
+        point.validationScore(),
         imagesPerSecond,
         workers);
   }

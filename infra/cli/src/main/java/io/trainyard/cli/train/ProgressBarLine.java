@@ -2,6 +2,8 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
+import io.trainyard.contract.score.Score;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,9 +29,9 @@ final class ProgressBarLine {
       details.add("loss " + QuantityFormat.loss(loss));
     }
     run.timeLeft().ifPresent(left -> details.add("ETA " + QuantityFormat.clock(left)));
-    Double accuracy = run.validationAccuracy();
-    if (accuracy != null) {
-      details.add("validation " + QuantityFormat.percent(accuracy));
+    Score score = run.validationScore();
+    if (score != null) {
+      details.add("validation " + ScoreText.value(score));
     }
     if (run.imagesPerSecond() > 0) {
       details.add(run.speed());

@@ -43,7 +43,7 @@ record TrainResultPrinter(
     Style style = output.style();
     RunResultText text = new RunResultText(result);
     String state = style.state(run.state());
-    sentence("Run " + run.runId() + " " + state + ": " + style.bold(text.accuracy()));
+    sentence("Run " + run.runId() + " " + state + ": " + style.bold(text.score()));
     new ClassAccuracyText(style, classNames.apply(run)).lines(result).forEach(this::sentence);
     if (!run.hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));

@@ -7,6 +7,7 @@ import io.trainyard.cli.run.RestartedAttemptText;
 import io.trainyard.cli.run.RunStateText;
 import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
@@ -18,6 +19,7 @@ import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.Set;
@@ -135,14 +137,14 @@ final class TrainingTextView implements TrainingView {
   }
 
   private void epoch(Metric.Epoch epoch) {
-    Double accuracy = epoch.validationAccuracy();
+    Score score = epoch.validationScore();
     line(
         "epoch %s/%s: loss %s%s, %s, %s"
             .formatted(
                 epoch.epoch(),
                 epoch.epochs(),
                 QuantityFormat.loss(epoch.trainLoss()),
-                accuracy == null ? "" : ", validation accuracy " + QuantityFormat.percent(accuracy),
+                score == null ? "" : ", validation " + ScoreText.named(score),
                 QuantityFormat.rate(epoch.imagesPerSecond()),
                 QuantityFormat.seconds(epoch.seconds())));
   }

@@ -7,6 +7,7 @@ import io.trainyard.cli.ExampleSearches;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
@@ -48,12 +49,20 @@ class SearchProgressTextTest {
     TrialView trial =
         new TrialView(7, "r-0d5e8b17c2a94f63", RunState.RUNNING, "", settings, 3, 0.914, null);
 
-    List<String> lines = TrialTable.lines(List.of(trial), terminal(80));
+    List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, terminal(80));
 
     assertThat(lines)
         .containsExactly(
             "TRIAL  RUN         STATE    EPOCHS  ACCURACY  HYPERPARAMETERS",
             "    7  r-0d5e8b17  RUNNING       3   91.40 %  learning rate 0.00142; units 51...");
+  }
+
+  @Test
+  void tableOfTrialsNamesTheMetricOfTheSearch() {
+    TrialView trial = new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null);
+
+    assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, terminal(80)))
+        .containsExactly("TRIAL  RUN  STATE   EPOCHS  LOSS", "    1  r-1  QUEUED       0     -");
   }
 
   private static SearchView running(int ended) {

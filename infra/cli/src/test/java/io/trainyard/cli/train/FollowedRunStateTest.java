@@ -7,6 +7,7 @@ import io.trainyard.cli.ExampleRuns;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class FollowedRunStateTest {
 
     assertThat(now.share()).isEqualTo(0.25);
     assertThat(now.timeLeft()).contains(Duration.ofSeconds(83));
-    assertThat(now.validationAccuracy()).isEqualTo(0.97);
+    assertThat(now.validationScore()).isEqualTo(ScoreMetric.ACCURACY.of(0.97));
   }
 
   @Test

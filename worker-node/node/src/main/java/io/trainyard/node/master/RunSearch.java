@@ -2,9 +2,10 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunAnnotations;
-import io.trainyard.node.run.RunPhase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +57,7 @@ final class RunSearch {
       case NAME -> Comparator.comparing(RunSearch::name).thenComparing(NEWEST);
       case PRIORITY -> Comparator.comparing(Run::queuePosition);
       case ACCURACY ->
-          Comparator.comparingDouble(RunSearch::accuracy).reversed().thenComparing(NEWEST);
+          Comparator.comparing(RunSearch::testScore, Score.BEST_FIRST).thenComparing(NEWEST);
     };
   }
 
@@ -65,9 +66,8 @@ final class RunSearch {
     return name == null || name.isEmpty() ? "\uffff" : name.toLowerCase(Locale.ROOT);
   }
 
-  private static double accuracy(Run run) {
-    return run.phase() instanceof RunPhase.Succeeded succeeded
-        ? succeeded.result().testAccuracy()
-        : -1;
+  private static @Nullable Score testScore(Run run) {
+    RunResult result = run.result();
+    return result == null ? null : result.testScore();
   }
 }

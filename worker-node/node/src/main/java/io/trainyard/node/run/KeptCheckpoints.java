@@ -2,9 +2,9 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -28,14 +28,13 @@ public record KeptCheckpoints(
     return kept.isEmpty() ? Optional.empty() : Optional.of(kept.get(kept.size() - 1));
   }
 
-  /** The first checkpoint with the highest validation accuracy. */
+  /** The first checkpoint with the best validation score. */
   public Optional<Checkpoint> best() {
     return kept.stream()
-        .filter(checkpoint -> checkpoint.validationAccuracy() != null)
-        .max(
-            Comparator.<Checkpoint>comparingDouble(
-                    c -> Objects.requireNonNull(c.validationAccuracy()))
-                .thenComparing(Checkpoint::iteration, Comparator.reverseOrder()));
+        .filter(checkpoint -> checkpoint.validationScore() != null)
+        .min(
+            Comparator.comparing(Checkpoint::validationScore, Score.BEST_FIRST)
+                .thenComparingLong(Checkpoint::iteration));
   }
 
   /** Whether the checkpoint is newer than all of the current attempt. */
