@@ -12,6 +12,7 @@ class RunStateTextTest {
   @ParameterizedTest
   @CsvSource({
     "SUCCEEDED, has succeeded, SUCCEEDED",
+    "SUCCEEDED, is done, SUCCEEDED",
     "CANCELLED, was cancelled, CANCELLED",
     "CANCELLED, was cancelled with its search, CANCELLED: was cancelled with its search",
     "RUNNING, runs on worker-1, RUNNING: runs on worker-1",

@@ -3,6 +3,7 @@ package io.trainyard.contract.journal;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Lineage;
@@ -184,9 +185,19 @@ public sealed interface JournalEvent {
   /** A master has found that the owner is lost. */
   record AttemptLost(String runId, int attempt, Owner owner, String why) implements OwnerEvent {}
 
-  /** {@code why} is the reason if a search stops its trial; null if a user cancels the run. */
+  /**
+   * A user cancels the run, or a search stops its trial.
+   *
+   * @param why the reason of the search as a sentence; null if a user cancels the run
+   * @param codedReason the same as a code with values; null in events that earlier versions wrote
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record CancelRequested(String runId, @Nullable String why) implements RunEvent {
+  record CancelRequested(String runId, @Nullable String why, @Nullable CodedReason codedReason)
+      implements RunEvent {
+    public CancelRequested(String runId, @Nullable String why) {
+      this(runId, why, null);
+    }
+
     public CancelRequested(String runId) {
       this(runId, null);
     }

@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.telemetry.LogLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param message one sentence for the user
  * @param lastLines the last 200 log lines of the last attempt, oldest first; only in the answer
  *     about a single run that was lost too often (POISON), and null if the lines cannot be read
+ * @param codedReason the message as a code with values; null if {@code code} says all that is known
+ *     as data, and in errors that earlier versions wrote
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RunError(String code, String message, @Nullable List<LogLine> lastLines) {
+public record RunError(
+    String code,
+    String message,
+    @Nullable List<LogLine> lastLines,
+    @Nullable CodedReason codedReason) {
   public RunError {
     lastLines = lastLines == null ? null : List.copyOf(lastLines);
+  }
+
+  public RunError(String code, String message, @Nullable List<LogLine> lastLines) {
+    this(code, message, lastLines, null);
   }
 
   public RunError(String code, String message) {
@@ -25,6 +36,6 @@ public record RunError(String code, String message, @Nullable List<LogLine> last
 
   /** A copy with the last log lines. */
   public RunError saying(List<LogLine> lines) {
-    return new RunError(code, message, lines);
+    return new RunError(code, message, lines, codedReason);
   }
 }

@@ -1,6 +1,10 @@
 package io.trainyard.node.run;
 
-/** Reasons why attempts and runs end. The protocol, metrics and clients compare these values. */
+/**
+ * Codes for why attempts and runs end. Journals store them, and the protocol, metrics and clients
+ * compare them, so none may change, not even those that read like sentences. {@link #displayText}
+ * words them.
+ */
 public final class EndReasons {
   public static final String CANCEL = "CANCEL";
   public static final String CANCEL_TIMEOUT = "CANCEL_TIMEOUT";
@@ -12,10 +16,7 @@ public final class EndReasons {
   public static final String OUTAGE = "OUTAGE";
 
   public static final String PROCESS_ENDED = "the worker's process ended";
-
-  /** Journals store this value and a replay compares it, so it must not change. */
   public static final String CLUSTER_RESTARTED = "the whole yard was started anew";
-
   public static final String NO_HEARTBEATS = "the worker sent no heartbeats";
   public static final String STALLED = "STALLED";
   public static final String WORKER_RESTARTED = "the worker process was restarted";

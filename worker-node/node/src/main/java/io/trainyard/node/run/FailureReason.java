@@ -3,18 +3,11 @@ package io.trainyard.node.run;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Why runs fail. The journal contains only the sentence, in which this class finds the values. */
+/** Why runs fail. Each error has a sentence and a code with the values in it. */
 public final class FailureReason {
-  private static final Pattern DIVERGED =
-      Pattern.compile("The loss became (\\S{1,30}) at iteration (\\d{1,18}); .*");
-  private static final Pattern NO_PROGRESS =
-      Pattern.compile(
-          "failed in (\\d{1,9}) attempts without progress, last because: (.*)", Pattern.DOTALL);
   private static final Set<String> LOST =
       Set.of(EndReasons.PROCESS_ENDED, EndReasons.NO_HEARTBEATS, EndReasons.WORKER_RESTARTED);
 
@@ -28,36 +21,32 @@ public final class FailureReason {
             + loss
             + " at iteration "
             + iteration
-            + "; a lower learning rate may help.");
+            + "; a lower learning rate may help.",
+        null,
+        CodedReason.of(ReasonCode.DIVERGED, Double.toString(loss), iteration));
   }
 
   /** Too many attempts in a row have failed. */
-  static RunError noProgress(int attempts, String lastReason) {
+  static RunError noProgress(int attempts, String lastCode, String lastReason) {
     return new RunError(
         EndReasons.POISON,
-        "failed in " + attempts + " attempts without progress, last because: " + lastReason);
+        "failed in " + attempts + " attempts without progress, last because: " + lastReason,
+        null,
+        LOST.contains(lastCode)
+            ? CodedReason.of(ReasonCode.WORKERS_LOST, attempts)
+            : CodedReason.of(ReasonCode.NO_PROGRESS, attempts, lastReason));
   }
 
-  /** The reason for other languages; empty if only the sentence explains it. */
-  static Optional<CodedReason> coded(RunError error) {
+  /** The reason for other languages; null if only the sentence explains it. */
+  static @Nullable CodedReason coded(RunError error) {
+    if (error.codedReason() != null) {
+      return error.codedReason();
+    }
     return switch (error.code()) {
-      case EndReasons.OUT_OF_MEMORY -> Optional.of(CodedReason.of(ReasonCode.OUT_OF_MEMORY));
-      case EndReasons.DIVERGED ->
-          match(DIVERGED, error)
-              .map(m -> CodedReason.of(ReasonCode.DIVERGED, m.group(1), Long.valueOf(m.group(2))));
-      case EndReasons.POISON -> match(NO_PROGRESS, error).map(FailureReason::noProgress);
-      default -> Optional.empty();
+      case EndReasons.OUT_OF_MEMORY -> CodedReason.of(ReasonCode.OUT_OF_MEMORY);
+      case EndReasons.DIVERGED -> ReleasedSentences.diverged(error.message());
+      case EndReasons.POISON -> ReleasedSentences.noProgress(error.message());
+      default -> null;
     };
-  }
-
-  private static Optional<Matcher> match(Pattern pattern, RunError error) {
-    return Optional.of(pattern.matcher(error.message())).filter(Matcher::matches);
-  }
-
-  private static CodedReason noProgress(Matcher sentence) {
-    Integer attempts = Integer.valueOf(sentence.group(1));
-    return LOST.contains(sentence.group(2))
-        ? CodedReason.of(ReasonCode.WORKERS_LOST, attempts)
-        : CodedReason.of(ReasonCode.NO_PROGRESS, attempts, sentence.group(2));
   }
 }

@@ -38,7 +38,10 @@ final class ImportRules {
     return switch (view.state()) {
       case SUCCEEDED -> Optional.ofNullable(view.result()).map(RunPhase.Succeeded::new);
       case FAILED -> Optional.ofNullable(view.error()).map(RunPhase.Failed::new);
-      case CANCELLED -> Optional.of(new RunPhase.Cancelled());
+      case CANCELLED ->
+          Optional.of(
+              new RunPhase.Cancelled(
+                  StateExplanation.ofCancelled(view.reason(), view.codedReason())));
       default -> Optional.empty();
     };
   }

@@ -1,5 +1,7 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
@@ -39,7 +41,7 @@ final class RequestRules {
   private static Optional<Transition> applyRequest(RunEventContext context, RunEvent event) {
     Supplier<Transition> rule;
     if (event instanceof CancelRequested request) {
-      rule = () -> cancel(context, request.why());
+      rule = () -> cancel(context, request);
     } else if (event instanceof PauseRequested request) {
       rule = () -> pause(context, request.why());
     } else if (event instanceof ResumeRequested request) {
@@ -56,7 +58,10 @@ final class RequestRules {
   }
 
   /** Without an owner the run ends at once; otherwise its owner has to stop first. */
-  private static Transition cancel(RunEventContext context, @Nullable String why) {
+  private static Transition cancel(RunEventContext context, CancelRequested request) {
+    String sentence = request.why();
+    StateExplanation why =
+        sentence == null ? null : StateExplanation.ofCancelled(sentence, request.codedReason());
     if (context.run().phase() instanceof RunPhase.Owned owned) {
       RunPhase next = owned.with(Intent.CANCEL, why);
       return context.counted(withPhase(context, next, "is being cancelled"));
@@ -65,7 +70,11 @@ final class RequestRules {
   }
 
   /** A pause by a search never replaces one by a user, which only a user ends. */
-  private static Transition pause(RunEventContext context, @Nullable String why) {
+  private static Transition pause(RunEventContext context, @Nullable String sentence) {
+    StateExplanation why =
+        sentence == null
+            ? null
+            : new StateExplanation(sentence, CodedReason.of(ReasonCode.PAUSED_WITH_SEARCH));
     RunPhase phase = context.run().phase();
     if (phase instanceof RunPhase.Paused) {
       return why == null && context.run().isPausedBySearch()

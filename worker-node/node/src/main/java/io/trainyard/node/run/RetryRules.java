@@ -84,7 +84,7 @@ final class RetryRules {
         context.run().failedAttempts() + (UNCOUNTED_REASONS.contains(ended.code()) ? 0 : 1);
     Run closed = close(context, ended.outcome(), ended).withFailedAttempts(failed);
     if (failed >= MAX_FAILED_ATTEMPTS) {
-      RunError error = FailureReason.noProgress(failed, ended.why());
+      RunError error = FailureReason.noProgress(failed, ended.code(), ended.why());
       return context.ended(closed, new RunPhase.Failed(error), error.message());
     }
     int attempt = closed.attemptNumber();

@@ -1,6 +1,5 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +40,15 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
    *
    * @param why the reason of its search; null if users paused it
    */
-  Transition paused(Run next, @Nullable String why) {
-    String reason = why == null ? "is paused until somebody resumes it" : why;
+  Transition paused(Run next, @Nullable StateExplanation why) {
+    String reason = why == null ? "is paused until somebody resumes it" : why.sentence();
     return entered(next, new RunPhase.Paused(why), reason);
   }
 
   /** Like {@link #paused}. */
-  Transition cancelled(Run next, @Nullable String why) {
-    return ended(next, new RunPhase.Cancelled(), why == null ? PlainRunReasons.CANCELLED : why);
+  Transition cancelled(Run next, @Nullable StateExplanation why) {
+    StateExplanation reason = why == null ? StateExplanation.CANCELLED_BY_USER : why;
+    return ended(next, new RunPhase.Cancelled(reason), reason.sentence());
   }
 
   /** The event counts, and the run reaches a final state. */

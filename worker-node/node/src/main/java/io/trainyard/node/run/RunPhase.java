@@ -61,7 +61,7 @@ public sealed interface RunPhase {
       long claimedOffset,
       boolean started,
       Intent intent,
-      @Nullable String why)
+      @Nullable StateExplanation why)
       implements RunPhase {
     @Override
     public RunState state() {
@@ -75,7 +75,7 @@ public sealed interface RunPhase {
       return new Owned(attempt, owner, claimedOffset, true, intent, why);
     }
 
-    Owned with(Intent wanted, @Nullable String reason) {
+    Owned with(Intent wanted, @Nullable StateExplanation reason) {
       return new Owned(attempt, owner, claimedOffset, started, wanted, reason);
     }
 
@@ -85,7 +85,7 @@ public sealed interface RunPhase {
   }
 
   /** The run waits until a user or, if {@code why} is not null, its search resumes it. */
-  record Paused(@Nullable String why) implements RunPhase {
+  record Paused(@Nullable StateExplanation why) implements RunPhase {
     @Override
     public RunState state() {
       return RunState.PAUSED;
@@ -109,7 +109,7 @@ public sealed interface RunPhase {
     }
   }
 
-  record Cancelled() implements Ended {
+  record Cancelled(StateExplanation why) implements Ended {
     @Override
     public RunState state() {
       return RunState.CANCELLED;

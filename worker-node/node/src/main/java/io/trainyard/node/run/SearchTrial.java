@@ -1,6 +1,7 @@
 package io.trainyard.node.run;
 
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
+import io.trainyard.contract.score.Score;
 import java.util.Optional;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -20,7 +21,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
    *
    * @param offset journal offset of the report, which orders the reports of all trials
    */
-  public record Report(int epoch, double accuracy, double loss, long offset) {}
+  public record Report(int epoch, Score score, double loss, long offset) {}
 
   static SearchTrial submitted(Run run) {
     return new SearchTrial(run.id(), run.spec().hyperparameters().epochs(), TreePVector.empty());
@@ -39,7 +40,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
 
   SearchTrial with(TrialReported event, long offset) {
     Report report =
-        new Report(event.epoch(), event.validationAccuracy(), event.validationLoss(), offset);
+        new Report(event.epoch(), event.validationScore(), event.validationLoss(), offset);
     return new SearchTrial(runId, epochs, reports.plus(report));
   }
 

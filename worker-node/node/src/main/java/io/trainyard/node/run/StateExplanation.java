@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param coded the same for other languages; null if only the sentence explains it
  */
 public record StateExplanation(String sentence, @Nullable CodedReason coded) {
+  static final StateExplanation CANCELLED_BY_USER =
+      new StateExplanation(PlainRunReasons.CANCELLED, CodedReason.of(ReasonCode.CANCELLED));
 
   /** What the registry knows. It does not know why a queued run waits. */
   public static StateExplanation of(Run run) {
@@ -25,24 +27,22 @@ public record StateExplanation(String sentence, @Nullable CodedReason coded) {
     } else if (phase instanceof RunPhase.Owned owned) {
       return ofOwned(owned);
     } else if (phase instanceof RunPhase.Paused paused) {
-      return CodedReason.of(
-          paused.why() == null ? ReasonCode.PAUSED : ReasonCode.PAUSED_WITH_SEARCH);
+      StateExplanation why = paused.why();
+      return why == null ? CodedReason.of(ReasonCode.PAUSED) : why.coded();
     } else if (phase instanceof RunPhase.Succeeded) {
       return CodedReason.of(ReasonCode.SUCCEEDED);
-    } else if (phase instanceof RunPhase.Cancelled) {
-      return ofCancelled(run.reason());
+    } else if (phase instanceof RunPhase.Cancelled cancelled) {
+      return cancelled.why().coded();
     } else if (phase instanceof RunPhase.Failed failed) {
-      return FailureReason.coded(failed.error()).orElse(null);
+      return FailureReason.coded(failed.error());
     }
     return null;
   }
 
-  static CodedReason ofCancelled(String sentence) {
-    return sentence.equals(PlainRunReasons.CANCELLED)
-        ? CodedReason.of(ReasonCode.CANCELLED)
-        : TrialEndReason.parse(sentence)
-            .map(TrialEndReason::coded)
-            .orElseGet(() -> CodedReason.of(ReasonCode.STOPPED_BY_SEARCH, sentence));
+  /** Why a run is cancelled, from an event or an export. Released versions stored no code. */
+  static StateExplanation ofCancelled(String sentence, @Nullable CodedReason coded) {
+    return new StateExplanation(
+        sentence, coded == null ? ReleasedSentences.cancelled(sentence) : coded);
   }
 
   private static CodedReason ofOwned(RunPhase.Owned owned) {

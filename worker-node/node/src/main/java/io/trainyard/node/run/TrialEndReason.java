@@ -2,55 +2,45 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import java.util.Arrays;
+import io.trainyard.contract.score.Score;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Why a search has ended one of its trials. The journal contains only the sentence. */
+/** Why a search has ended one of its trials. The journal gets the sentence and the code. */
 public sealed interface TrialEndReason {
   String sentence();
 
   /** The same for other languages. */
   CodedReason coded();
 
-  /** Finds the reason that a sentence of the journal states; empty if it is none of these. */
-  static Optional<TrialEndReason> parse(String sentence) {
-    Matcher worse = Worse.SENTENCE.matcher(sentence);
-    if (worse.matches()) {
-      return Optional.of(
-          new Worse(Double.parseDouble(worse.group(1)), Integer.parseInt(worse.group(2))));
-    }
-    return Arrays.stream(Cancelled.values())
-        .filter(reason -> reason.sentence().equals(sentence))
-        .map(TrialEndReason.class::cast)
-        .findFirst();
-  }
-
-  /**
-   * ASHA has stopped the trial.
-   *
-   * @param percent its validation accuracy
-   */
-  record Worse(double percent, int epoch) implements TrialEndReason {
-    private static final Pattern SENTENCE =
-        Pattern.compile(
-            "was stopped by its search: (\\d{1,3}\\.\\d) % after epoch (\\d{1,9}) is not among the"
-                + " best third");
-
+  /** ASHA has stopped the trial because of its validation score after an epoch. */
+  record Worse(Score score, int epoch) implements TrialEndReason {
     @Override
     public String sentence() {
-      return String.format(
-          Locale.ROOT,
-          "was stopped by its search: %.1f %% after epoch %d is not among the best third",
-          percent,
-          epoch);
+      String value =
+          score.metric().isShare()
+              ? percent() + " %"
+              : String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
+      return "was stopped by its search: "
+          + value
+          + " after epoch "
+          + epoch
+          + " is not among the best third";
     }
 
+    /** Clients show the value of WORSE_TRIAL with a percent sign. */
     @Override
     public CodedReason coded() {
-      return CodedReason.of(ReasonCode.WORSE_TRIAL, percent, epoch);
+      return score.metric().isShare()
+          ? CodedReason.of(ReasonCode.WORSE_TRIAL, percent(), epoch)
+          : CodedReason.of(ReasonCode.STOPPED_BY_SEARCH, sentence());
+    }
+
+    private double percent() {
+      return BigDecimal.valueOf(100 * score.value())
+          .setScale(1, RoundingMode.HALF_UP)
+          .doubleValue();
     }
   }
 

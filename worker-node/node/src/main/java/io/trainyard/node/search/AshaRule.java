@@ -18,8 +18,6 @@ final class AshaRule {
   /** One trial of this number continues, and each rung has this many times more epochs. */
   private static final int REDUCTION = 3;
 
-  private static final double PERCENT = 100;
-
   private AshaRule() {}
 
   /** The epochs after which trials are compared; the last epoch is not one of them. */
@@ -39,7 +37,7 @@ final class AshaRule {
     return rungs(search.spec().run().hyperparameters().epochs()).stream()
         .flatMap(rung -> trial.reportFrom(rung).filter(own -> isWorse(search, rung, own)).stream())
         .findFirst()
-        .map(report -> new TrialEndReason.Worse(PERCENT * report.accuracy(), report.epoch()));
+        .map(report -> new TrialEndReason.Worse(report.score(), report.epoch()));
   }
 
   /** Depends only on earlier reports, so each master comes to the same result at any time. */
@@ -54,7 +52,7 @@ final class AshaRule {
   }
 
   private static boolean isAtLeastAsGood(Report report, Report own) {
-    return report.accuracy() > own.accuracy()
-        || (report.accuracy() == own.accuracy() && report.loss() <= own.loss());
+    return report.score().isBetterThan(own.score())
+        || (report.score().equals(own.score()) && report.loss() <= own.loss());
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.node.search;
 
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -10,12 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The trial with the highest validation accuracy; of several, the first one.
- *
- * @param accuracy its validation accuracy, 0 to 1
- */
-record BestTrial(Run run, double accuracy) {
+/** The trial with the best validation score; of several, the first one. */
+record BestTrial(Run run, Score score) {
 
   /** The best of the trials that have a model; empty if there is none. */
   static Optional<BestTrial> withModel(Search search, RunRegistry registry) {
@@ -32,20 +29,19 @@ record BestTrial(Run run, double accuracy) {
       Search search, RunRegistry registry, Predicate<Run> eligible) {
     return search.trials().stream()
         .flatMap(trial -> of(trial, registry, eligible))
-        .reduce((first, next) -> next.accuracy() > first.accuracy() ? next : first);
+        .reduce((first, next) -> next.score().isBetterThan(first.score()) ? next : first);
   }
 
   private static Stream<BestTrial> of(
       SearchTrial trial, RunRegistry registry, Predicate<Run> eligible) {
     return registry.find(trial.runId()).filter(eligible).stream()
-        .flatMap(
-            run -> accuracy(run, trial).stream().map(accuracy -> new BestTrial(run, accuracy)));
+        .flatMap(run -> score(run, trial).stream().map(score -> new BestTrial(run, score)));
   }
 
-  /** The newest validation accuracy of a trial; empty before the first validation. */
-  static Optional<Double> accuracy(Run run, SearchTrial trial) {
+  /** The newest validation score of a trial; empty before the first validation. */
+  static Optional<Score> score(Run run, SearchTrial trial) {
     return Optional.ofNullable(run.result())
-        .map(RunResult::validationAccuracy)
-        .or(() -> trial.lastReport().map(SearchTrial.Report::accuracy));
+        .map(RunResult::validationScore)
+        .or(() -> trial.lastReport().map(SearchTrial.Report::score));
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
@@ -82,7 +83,7 @@ public final class SearchViews {
             .sum(),
         activeTime(search, end == null ? now : end.at()).toSeconds(),
         best.map(trial -> trial.run().id()).orElse(null),
-        best.map(BestTrial::accuracy).orElse(null),
+        best.map(BestTrial::score).map(Score::accuracyOf).orElse(null),
         label(search, registry),
         best.map(trial -> RepeatCommand.of(trial.run())).orElse(null),
         trials);
@@ -138,8 +139,8 @@ public final class SearchViews {
         reason.sentence(),
         varied(search, run),
         epochs(trial, Optional.of(run)),
-        BestTrial.accuracy(run, trial).orElse(null),
-        result == null ? null : result.testAccuracy(),
+        BestTrial.score(run, trial).map(Score::accuracyOf).orElse(null),
+        result == null ? null : Score.accuracyOf(result.testScore()),
         reason.coded());
   }
 

@@ -100,7 +100,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
   }
 
   private static JournalEvent cancel(Run run, TrialEndReason why) {
-    return new CancelRequested(run.id(), why.sentence());
+    return new CancelRequested(run.id(), why.sentence(), why.coded());
   }
 
   /**

@@ -2,6 +2,9 @@ package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.SearchControlled;
@@ -155,6 +158,12 @@ class SearchSchedulerTest {
 
     assertThat(trials()).extracting(Run::state).containsOnly(RunState.CANCELLED);
     assertThat(trials()).extracting(Run::reason).containsOnly("was cancelled with its search");
+    assertThat(journal.appended)
+        .contains(
+            new CancelRequested(
+                "t1",
+                "was cancelled with its search",
+                CodedReason.of(ReasonCode.CANCELLED_WITH_SEARCH)));
     assertThat(scenario.search().end()).isNotNull();
   }
 

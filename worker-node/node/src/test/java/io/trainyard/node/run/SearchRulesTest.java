@@ -65,7 +65,7 @@ class SearchRulesTest {
     scenario.reported(1, 1, 0.9).reported(1, 2, 0.9);
 
     assertThat(scenario.search().trials().get(0).reports())
-        .extracting(SearchTrial.Report::accuracy)
+        .extracting(report -> report.score().value())
         .containsExactly(0.5, 0.6);
   }
 

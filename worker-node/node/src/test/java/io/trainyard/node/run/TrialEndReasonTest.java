@@ -1,45 +1,35 @@
 package io.trainyard.node.run;
 
+import static io.trainyard.contract.score.ScoreMetric.ACCURACY;
+import static io.trainyard.contract.score.ScoreMetric.LOSS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.node.run.TrialEndReason.Cancelled;
 import io.trainyard.node.run.TrialEndReason.Worse;
-import java.util.Random;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class TrialEndReasonTest {
   @Test
-  void findsEveryAccuracyAndEpochInTheSentence() {
-    Random random = new Random(7);
-    for (int i = 0; i < 500; i++) {
-      Worse worse = new Worse(random.nextInt(1_001) / 10.0, 1 + random.nextInt(100_000));
+  void sentenceAndCodeRoundAShareToTheSameTenthOfAPercent() {
+    for (int right = 0; right <= 2_000; right++) {
+      double share = right / 2_000.0;
+      String percent = String.format(Locale.ROOT, "%.1f", 100 * share);
+      Worse worse = new Worse(ACCURACY.of(share), 3);
 
-      assertThat(TrialEndReason.parse(worse.sentence())).contains(worse);
+      assertThat(worse.sentence()).contains(": " + percent + " % after epoch 3 ");
+      assertThat(worse.coded())
+          .isEqualTo(CodedReason.of(ReasonCode.WORSE_TRIAL, Double.valueOf(percent), 3));
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void findsEachCancellation(Cancelled reason) {
-    assertThat(TrialEndReason.parse(reason.sentence())).contains(reason);
-  }
-
   @Test
-  void codesWithValuesExplainACancelledTrial() {
-    assertThat(codeOf(new Worse(61.2, 3).sentence()))
-        .isEqualTo(CodedReason.of(ReasonCode.WORSE_TRIAL, 61.2, 3));
-    assertThat(codeOf("was cancelled with its search"))
-        .isEqualTo(CodedReason.of(ReasonCode.CANCELLED_WITH_SEARCH));
-    assertThat(codeOf("was cancelled")).isEqualTo(CodedReason.of(ReasonCode.CANCELLED));
-    assertThat(codeOf("is a thing of the future"))
-        .isEqualTo(CodedReason.of(ReasonCode.STOPPED_BY_SEARCH, "is a thing of the future"));
-  }
+  void aLossIsNoPercentage() {
+    Worse worse = new Worse(LOSS.of(1.25), 3);
 
-  private static CodedReason codeOf(String sentence) {
-    return StateExplanation.ofCancelled(sentence);
+    assertThat(worse.sentence()).contains(": loss 1.2500 after epoch 3 ");
+    assertThat(worse.coded())
+        .isEqualTo(CodedReason.of(ReasonCode.STOPPED_BY_SEARCH, worse.sentence()));
   }
 }

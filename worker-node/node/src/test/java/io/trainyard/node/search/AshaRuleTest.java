@@ -3,9 +3,12 @@ package io.trainyard.node.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.run.Search;
 import io.trainyard.node.run.SearchTrial;
+import io.trainyard.node.run.SearchTrial.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,6 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 
 class AshaRuleTest {
   private final SearchScenario scenario =
@@ -42,6 +47,16 @@ class AshaRuleTest {
     scenario.reported(1, 1, 0.5, 0.9).reported(2, 1, 0.5, 0.8).reported(3, 1, 0.5, 0.8);
 
     assertThat(stopped()).containsExactly(3);
+  }
+
+  @Test
+  void keepsTheLowerScoreIfTheMetricIsALoss() {
+    Search search = searchWithLosses(0.5, 0.4, 0.6, 0.45);
+
+    assertThat(search.trials())
+        .filteredOn(trial -> AshaRule.reasonToStop(search, trial).isPresent())
+        .extracting(SearchTrial::runId)
+        .containsExactly("t3", "t4");
   }
 
   @Test
@@ -85,7 +100,8 @@ class AshaRuleTest {
         String run = "t" + number;
         var reason = AshaRule.reasonToStop(scenario.search(), trial(number));
         if (reason.isPresent()) {
-          scenario.journal.then(new CancelRequested(run, reason.get().sentence()));
+          scenario.journal.then(
+              new CancelRequested(run, reason.get().sentence(), reason.get().coded()));
           break;
         }
         reached = epoch == 9 ? Math.max(reached, limit) : reached;
@@ -94,6 +110,25 @@ class AshaRuleTest {
 
     assertThat(reached).isEqualTo(best);
     assertThat(epochs).isLessThanOrEqualTo(30 * 9 / 3);
+  }
+
+  /** A search in which each trial has reported one of the scores after its first epoch. */
+  private Search searchWithLosses(double... scores) {
+    PVector<SearchTrial> trials = TreePVector.empty();
+    for (int i = 0; i < scores.length; i++) {
+      Report report = new Report(1, ScoreMetric.LOSS.of(scores[i]), 1, i);
+      trials = trials.plus(new SearchTrial("t" + (i + 1), 9, TreePVector.singleton(report)));
+    }
+    Search like = scenario.search();
+    return new Search(
+        like.submission(),
+        like.offset(),
+        like.submittedAt(),
+        like.settings(),
+        like.phase(),
+        like.activeTime(),
+        trials,
+        null);
   }
 
   private SearchTrial trial(int number) {
