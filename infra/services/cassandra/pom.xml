@@ -24,6 +24,13 @@
       <groupId>org.apache.cassandra</groupId>
       <artifactId>cassandra-all</artifactId>
       <version>${cassandra.version}</version>
+      <exclusions>
+        <!-- Cassandra does not ship these parsers of profiler files. Their poms are invalid, and Maven prints errors when it reads them. -->
+        <exclusion>
+          <groupId>org.perfkit.sjk.parsers</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
