@@ -18,7 +18,10 @@
     </license>
   </licenses>
 
-  <!-- Two modules build at a time (.mvn/maven.config). A module that uses the files of another must depend on it. -->
+  <!--
+    Two modules build at a time (.mvn/maven.config). A module that uses the files of another must depend on it.
+    If both need the same library, one waits for the other's downloads; that file lifts Maven's limit of a minute for this.
+  -->
   <modules>
     <module>infra/dependencies</module>
     <module>infra/services/child</module>
