@@ -216,6 +216,8 @@
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
             </environmentVariables>
             <runOrder>alphabetical</runOrder>
+            <!-- A test JVM stops its services when it exits. On a busy machine this takes more than the default of 30 s. -->
+            <forkedProcessExitTimeoutInSeconds>300</forkedProcessExitTimeoutInSeconds>
           </configuration>
           <executions>
             <execution>
