@@ -115,9 +115,9 @@ final class LiveSubscription implements Subscription {
     return true;
   }
 
-  /** Queues past events. */
+  /** Queues the past events that the scope shows; a partition also has those of other runs. */
   synchronized void addPast(List<LiveEvent> events, StreamCursor after) {
-    events.forEach(this::enqueue);
+    events.stream().filter(scope::shows).forEach(this::enqueue);
     scope.sources().forEach(source -> cursor.set(source, after.at(source)));
     scheduleDelivery();
   }

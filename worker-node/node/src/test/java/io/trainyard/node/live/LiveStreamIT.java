@@ -74,6 +74,27 @@ class LiveStreamIT {
   }
 
   @Test
+  void replaysNothingOfAnotherRunInTheSamePartitions() throws Exception {
+    String neighbour =
+        Stream.iterate(0, i -> i + 1)
+            .map(i -> "neighbour-" + i)
+            .filter(id -> StreamScope.of(id).sources().equals(StreamScope.of("own").sources()))
+            .findFirst()
+            .orElseThrow();
+    Owner owner = fixture.running("own");
+    fixture.running(neighbour);
+    sendTelemetry("own", 1, 3);
+    sendTelemetry(neighbour, 1, 5);
+    fixture.succeed("own", owner);
+
+    RecordingSubscriber client = listen("own", null);
+
+    client.closed.get(20, TimeUnit.SECONDS);
+    assertThat(sequences(client, null)).containsExactlyElementsOf(upTo(3));
+    assertThat(sequences(client, LiveEventJson.METRIC)).containsExactlyElementsOf(upTo(3));
+  }
+
+  @Test
   void followsARunFromTheQueueToItsEnd() throws Exception {
     fixture.submitted("followed");
     RecordingSubscriber client = listen("followed", null);
