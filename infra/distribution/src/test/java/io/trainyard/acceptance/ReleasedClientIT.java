@@ -1,0 +1,141 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** A program with the client of a released version reads and uses the current cluster. */
+@Tag("long")
+@SuppressWarnings("NullAway.Init")
+class ReleasedClientIT {
+  private static final String RELEASED = "45e075928a5cebdec2c0eb9c1b24c2bd85329b4a";
+  private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
+  private static final Map<String, String> RUN_IDS = new LinkedHashMap<>();
+
+  @TempDir static Path folder;
+  private static TestCluster cluster;
+  private static ReleasedClient client;
+  private static JsonNode seen;
+
+  @BeforeAll
+  static void createRunsAndReadThem(@TempDir Path sources) throws IOException {
+    client = ReleasedClient.compile(RELEASED, sources);
+    cluster = TestCluster.shared();
+    for (KindOfRun kind : KindOfRun.ALL) {
+      String dataset = kind.dataset().storeIn(cluster, folder);
+      RUN_IDS.put(kind.name(), kind.creation().create(cluster, dataset));
+    }
+    seen = client.run(cluster, "ReadCluster");
+  }
+
+  @ParameterizedTest
+  @FieldSource(KINDS)
+  void readsARunWithItsHistory(KindOfRun kind) {
+    JsonNode run = seenRun(kind.name());
+
+    kind.seen().forEach((at, value) -> assertThat(run.at(at).asText()).as(at).isEqualTo(value));
+    assertThat(run.at("/view/dataset").asText()).isEqualTo(kind.dataset().name());
+    assertThat(run.at("/view/endedAt").asText()).isNotBlank();
+    assertThat(run.path("logLines").asInt()).isPositive();
+    assertStreamedToTheEnd(run);
+  }
+
+  private static void assertStreamedToTheEnd(JsonNode run) {
+    JsonNode stream = run.path("stream");
+    assertThat(stream.path("unreadable")).isEmpty();
+    assertThat(stream.path("complete").asBoolean()).isTrue();
+    assertThat(stream.path("state")).isEqualTo(run.at("/view/state"));
+    assertThat(stream.path("logLines").asInt()).isPositive();
+    assertThat(stream.path("epochs")).isEqualTo(run.path("epochs"));
+    assertThat(stream.at("/result/modelId")).isEqualTo(run.at("/view/result/modelId"));
+  }
+
+  @Test
+  void readsTheScoresAndTheModelOfARun() {
+    JsonNode run = seenRun("CNN on pictures");
+    JsonNode result = run.at("/view/result");
+    JsonNode model = seen.path("models").path(result.path("modelId").asText());
+
+    assertThat(result.path("testAccuracy").asDouble()).isGreaterThan(0.8);
+    assertThat(result.path("validationAccuracy").asDouble()).isGreaterThan(0.8);
+    assertThat(result.path("confusion")).hasSize(2);
+    assertThat(run.at("/epochs/7/validationAccuracy").asDouble()).isGreaterThan(0.8);
+    assertThat(model.at("/view/runId")).isEqualTo(run.at("/view/runId"));
+    assertThat(model.at("/view/testAccuracy")).isEqualTo(result.path("testAccuracy"));
+    assertThat(model.at("/inputs/labels")).hasToString("[\"flat\",\"upright\"]");
+  }
+
+  @Test
+  void readsDatasets() {
+    JsonNode table = seen.path("datasets").path(TinyDataset.TABLE.name());
+    JsonNode pictures = seen.path("datasets").path(TinyDataset.PICTURES.name());
+
+    assertThat(table.at("/view/labels")).hasToString("[\"apple\",\"lemon\"]");
+    assertThat(table.at("/view/classItems")).hasToString("[150,150]");
+    assertThat(table.at("/defaults/models/0/model").asText()).isEqualTo("MLP");
+    assertThat(pictures.at("/view/itemShape")).hasToString("[16,16]");
+    assertThat(pictures.path("samples").asInt()).isPositive();
+  }
+
+  @Test
+  void readsASearchWithItsTrials() {
+    JsonNode stopped = seenRun("trial that ASHA stopped").path("view");
+    JsonNode search = seen.path("searches").path(stopped.at("/trial/searchId").asText());
+
+    assertThat(search.path("name").asText()).isEqualTo(KindOfRun.SEARCH);
+    assertThat(search.path("method").asText()).isEqualTo("ASHA");
+    assertThat(search.path("state").asText()).isEqualTo("FINISHED");
+    assertThat(search.path("bestAccuracy").asDouble()).isGreaterThan(0.9);
+    assertThat(search.path("trials"))
+        .hasSize(6)
+        .allMatch(trial -> trial.path("validationAccuracy").isNumber())
+        .anyMatch(trial -> trial.path("runId").equals(search.path("bestRunId")));
+    assertThat(stopped.path("reason").asText()).contains("is not among the best third");
+  }
+
+  @ParameterizedTest
+  @FieldSource(KINDS)
+  void comparesARunWithAnotherOne(KindOfRun kind) {
+    JsonNode run = seenRun(kind.name()).path("view");
+    JsonNode other = seenRun(kind.name().equals("failed") ? "cancelled" : "failed").path("view");
+    List<String> ids = List.of(run.path("runId").asText(), other.path("runId").asText());
+
+    JsonNode comparison = client.run(cluster, "CompareRuns", ids.toArray(String[]::new));
+
+    assertThat(comparison.path("outcomes").findValuesAsText("runId")).isEqualTo(ids);
+    assertThat(comparison.at("/outcomes/0/state")).isEqualTo(run.path("state"));
+    assertThat(comparison.at("/outcomes/0/testAccuracy")).isEqualTo(run.at("/result/testAccuracy"));
+    assertThat(comparison.path("differing")).isNotEmpty();
+  }
+
+  @Test
+  void submitsAndFollowsARunAndPredicts() throws IOException {
+    String pictureRun = seenRun("CNN on pictures").at("/view/runId").asText();
+    Path picture = TinyDataset.writeBar(folder.resolve("upright.png"), 7, 2, 3, 12);
+
+    JsonNode own =
+        client.run(
+            cluster, "TrainAndPredict", TinyDataset.TABLE.name(), pictureRun, picture.toString());
+
+    assertThat(own.at("/view/state").asText()).isEqualTo("SUCCEEDED");
+    assertThat(own.path("epochs").findValuesAsText("epoch")).containsExactly("1", "2", "3");
+    assertStreamedToTheEnd(own);
+    assertThat(own.at("/row/classes/0/label").asText()).isEqualTo("lemon");
+    assertThat(own.at("/picture/classes/0/label").asText()).isEqualTo("upright");
+  }
+
+  private static JsonNode seenRun(String kind) {
+    return seen.path("runs").required(String.valueOf(RUN_IDS.get(kind)));
+  }
+}

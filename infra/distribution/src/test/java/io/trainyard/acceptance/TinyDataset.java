@@ -1,0 +1,78 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.awt.Graphics2D;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import javax.imageio.ImageIO;
+
+/**
+ * A dataset that a network learns in a moment.
+ *
+ * @param options of {@code trainyard dataset add}
+ */
+record TinyDataset(String name, Content content, List<String> options) {
+  /** 300 rows: lemons are yellow and light, apples are red and heavy. */
+  static final TinyDataset TABLE =
+      new TinyDataset("tiny-table", TinyDataset::writeTable, List.of("--label", "fruit"));
+
+  /** 120 pictures of 16 x 16 pixels, each with a flat or an upright bar. */
+  static final TinyDataset PICTURES =
+      new TinyDataset("tiny-pictures", TinyDataset::writePictures, List.of());
+
+  interface Content {
+    /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
+    Path write(Path folder) throws IOException;
+  }
+
+  /** Stores the dataset, unless the cluster has it, and returns its name. */
+  String storeIn(TestCluster cluster, Path folder) throws IOException {
+    if (cluster.get("/api/v1/datasets/" + name).statusCode() != 200) {
+      Path files = content.write(Files.createDirectory(folder.resolve(name)));
+      List<String> add =
+          new ArrayList<>(List.of("dataset", "add", files.toString(), "--name", name));
+      add.addAll(options);
+      ShellCommand.Result added = cluster.trainyard(add.toArray(String[]::new));
+      assertThat(added.exitCode()).as("%s%s", added.out(), added.err()).isZero();
+    }
+    return name;
+  }
+
+  private static Path writeTable(Path folder) throws IOException {
+    Random random = new Random(3);
+    StringBuilder table = new StringBuilder("colour,weight,fruit\n");
+    for (int i = 0; i < 150; i++) {
+      table.append("yellow,").append(60 + random.nextInt(4000) / 100.0).append(",lemon\n");
+      table.append("red,").append(140 + random.nextInt(4000) / 100.0).append(",apple\n");
+    }
+    return Files.writeString(folder.resolve("fruits.csv"), table);
+  }
+
+  private static Path writePictures(Path folder) throws IOException {
+    Path flat = Files.createDirectory(folder.resolve("flat"));
+    Path upright = Files.createDirectory(folder.resolve("upright"));
+    for (int i = 0; i < 60; i++) {
+      int position = 2 + i % 10;
+      int length = 9 + i / 10;
+      writeBar(flat.resolve(i + ".png"), 1, position, length, 3);
+      writeBar(upright.resolve(i + ".png"), position, 1, 3, length);
+    }
+    return folder;
+  }
+
+  /** Writes a picture of a white bar on black. */
+  static Path writeBar(Path file, int x, int y, int width, int height) throws IOException {
+    BufferedImage image = new BufferedImage(16, 16, BufferedImage.TYPE_BYTE_GRAY);
+    Graphics2D pen = image.createGraphics();
+    pen.fillRect(x, y, width, height);
+    pen.dispose();
+    ImageIO.write(image, "png", file.toFile());
+    return file;
+  }
+}
