@@ -16,12 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs the examples of docs/rest-api.md in curl and Python, with the address and token of the test
  * cluster.
  */
+@Tag("long")
 class RestApiExamplesIT {
   private static final Pattern BLOCK = Pattern.compile("```(sh|python)\\n(.*?)```", Pattern.DOTALL);
   private static final Path PAGE = Path.of("../../docs/rest-api.md");

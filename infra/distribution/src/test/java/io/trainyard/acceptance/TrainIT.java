@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Trains each type of model on real MNIST with the default settings, and uses a trained model. */
+@Tag("long")
 class TrainIT {
   private final TestCluster cluster = TestCluster.shared();
 
@@ -30,7 +31,6 @@ class TrainIT {
         "skipped: set TRAINYARD_MNIST_DIR to a folder with the four MNIST files");
   }
 
-  @Tag("long")
   @ParameterizedTest
   @EnumSource
   void eachModelReachesItsDocumentedAccuracy(ModelType model) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stores the real MNIST in Cassandra and loads it through Redis. */
 @ExtendWith(RealServicesExtension.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class MnistIngestIT {
   @TempDir Path folder;
 

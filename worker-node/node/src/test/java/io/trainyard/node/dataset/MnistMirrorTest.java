@@ -20,11 +20,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Downloads the real files of MNIST from mirrors on this computer. */
 @SuppressWarnings("NullAway.Init")
+@Tag("long")
 class MnistMirrorTest {
   @TempDir Path folder;
 
