@@ -1,13 +1,19 @@
 package io.trainyard.guard;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.ObjectInputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Enforces the dependencies that docs/architecture.md allows between modules and packages. */
 @AnalyzeClasses(packages = "io.trainyard", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -21,6 +27,36 @@ class ArchitectureTest {
     "com.datastax..",
     "java.net.http.."
   };
+
+  /** The last column of the table of modules. */
+  private static final Map<String, List<String>> MAY_USE =
+      Map.of(
+          "client", List.of("contract"),
+          "data", List.of("contract"),
+          "engine", List.of("contract", "data", "simd"),
+          "node", List.of("contract", "data", "engine"),
+          "localcluster", List.of("contract"),
+          "cli", List.of("contract", "client", "localcluster"),
+          "desktop", List.of("contract", "client", "localcluster"),
+          "tools", List.of("contract", "client", "localcluster", "cli", "desktop"));
+
+  @ArchTest
+  static void eachModuleUsesOnlyThoseThatItMay(JavaClasses all) {
+    MAY_USE.forEach(
+        (module, others) -> {
+          String[] allowed =
+              Stream.concat(Stream.of(module), others.stream())
+                  .map(name -> "io.trainyard." + name + "..")
+                  .toArray(String[]::new);
+          classes()
+              .that()
+              .resideInAPackage(allowed[0])
+              .should()
+              .onlyDependOnClassesThat(
+                  resideOutsideOfPackage("io.trainyard..").or(resideInAnyPackage(allowed)))
+              .check(all);
+        });
+  }
 
   @ArchTest
   static final ArchRule onlyTheEngineUsesTheMathsLibrary =
@@ -99,33 +135,13 @@ class ArchitectureTest {
               "org.jspecify..");
 
   @ArchTest
-  static final ArchRule clientsDoNotUseTheNode =
-      noClasses()
-          .that()
-          .resideInAnyPackage(
-              "io.trainyard.cli..",
-              "io.trainyard.localcluster..",
-              "io.trainyard.tools..",
-              "io.trainyard.client..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.trainyard.node..", "io.trainyard.engine..", "io.trainyard.data..");
-
-  @ArchTest
-  static final ArchRule theDesktopDoesNotUseTheNodeOrItsStores =
+  static final ArchRule theDesktopDoesNotUseTheStoresOfTheNode =
       noClasses()
           .that()
           .resideInAPackage("io.trainyard.desktop..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.trainyard.node..",
-              "io.trainyard.engine..",
-              "io.trainyard.data..",
-              "io.vertx..",
-              "io.lettuce..",
-              "com.datastax..");
+          .resideInAnyPackage("io.vertx..", "io.lettuce..", "com.datastax..");
 
   @ArchTest
   static final ArchRule onlyTheLivePackageOfTheDesktopUsesKafka =

@@ -35,6 +35,21 @@ class RepositoryTest {
   }
 
   @Test
+  void theReadmeOfAFolderNamesEachModuleInIt() throws IOException {
+    for (String parent : List.of("worker-node", "infra")) {
+      String readme = read(ROOT.resolve(parent).resolve("README.md"));
+      try (Stream<Path> entries = Files.list(ROOT.resolve(parent))) {
+        assertThat(
+                entries
+                    .filter(Files::isDirectory)
+                    .filter(folder -> Files.exists(folder.resolve("pom.xml"))))
+            .isNotEmpty()
+            .allMatch(module -> readme.contains("(" + module.getFileName() + ")"));
+      }
+    }
+  }
+
+  @Test
   void noSourceFileIsTooLong() throws IOException {
     try (Stream<Path> files = Files.walk(ROOT)) {
       List<Path> tooLong =
