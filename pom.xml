@@ -326,13 +326,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Trains with PyTorch, for the comparison of docs/performance.md. No package contains it. -->
-      <id>peer</id>
-      <modules>
-        <module>infra/pytorch-benchmark</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- Compares all libraries with the National Vulnerability Database: docs/development.md. -->
       <id>vulnerabilities</id>
       <build>

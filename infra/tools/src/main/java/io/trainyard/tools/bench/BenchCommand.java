@@ -61,9 +61,11 @@ public final class BenchCommand extends ClusterCommand {
   @Option(
       names = "--peer",
       description =
-          "Compare with PyTorch instead: PyTorch, and Trainyard with one and with all workers,"
-              + " take turns training the same networks on MNIST. This needs Linux on x86-64 and a clone"
-              + " of Trainyard's repository; the first time, it downloads 120 MB.")
+          "Compare with PyTorch instead: Trainyard with one and with all workers, and PyTorch with"
+              + " one and with several threads, take turns training the same networks on MNIST. This"
+              + " needs a clone of Trainyard's repository and Python 3.10 or later. The first time, it"
+              + " downloads PyTorch (2.8 GB on Linux), unless TRAINYARD_PYTHON names a Python that"
+              + " has it.")
   private boolean peer;
 
   public BenchCommand(CommandContext context) {
@@ -93,14 +95,14 @@ public final class BenchCommand extends ClusterCommand {
       throw new UsageException("--peer trains on MNIST and allows no --dataset.");
     }
     List<ModelType> types = types();
+    TerminalOutput output = context.terminal();
     PeerProgram program =
-        PeerProgram.find(
-            Installation.find(),
-            System.getProperty("os.name", ""),
-            System.getProperty("os.arch", ""));
+        PeerProgram.find(Installation.find(), output.console().environment(), output::notice);
+    // Before the cluster starts, whose first minute keeps the cores busy.
+    output.notice("Measuring the peak of the matrix product ...");
+    MatrixPeak peak = program.measurePeak(Machine.here().cores());
     try (BenchSession session = BenchSession.open(context, json)) {
-      PeerBenchReport report = new PeerBenchmark(session, program, types, quick).run();
-      TerminalOutput output = context.terminal();
+      PeerBenchReport report = new PeerBenchmark(session, program, types, quick).run(peak);
       output.printResult(json, report, report.lines(output.style()));
       return ExitCode.OK;
     }

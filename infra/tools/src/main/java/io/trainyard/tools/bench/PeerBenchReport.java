@@ -3,7 +3,6 @@ package io.trainyard.tools.bench;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
-import io.trainyard.contract.run.ModelType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,96 +19,81 @@ record PeerBenchReport(
     String dataset,
     boolean quick,
     String peer,
-    List<Comparison> models) {
+    MatrixPeak peak,
+    List<PeerComparison> models) {
   PeerBenchReport {
     models = List.copyOf(models);
   }
 
-  /**
-   * A training by Trainyard, and one with PyTorch right after it.
-   *
-   * @param workers how many workers of Trainyard trained together
-   * @param imagesPerSecond speed of the fastest epoch
-   * @param ratio Trainyard's speed divided by that of PyTorch
-   * @param accuracy share of correctly classified test images, 0 to 1
-   * @param peerThreads how many threads PyTorch used, because it is fastest with them
-   * @param speedup Trainyard's speed divided by that of one worker
-   */
-  record Comparison(
-      ModelType model,
-      int workers,
-      double imagesPerSecond,
-      double peerImagesPerSecond,
-      double ratio,
-      double accuracy,
-      double peerAccuracy,
-      int peerThreads,
-      double speedup) {
-
-    /**
-     * @param oneWorker Trainyard's speed with one worker
-     */
-    static Comparison of(
-        ModelType model, ClusterTraining training, PeerRun peerRun, double oneWorker) {
-      return new Comparison(
-          model,
-          training.workers(),
-          training.imagesPerSecond(),
-          peerRun.imagesPerSecond(),
-          training.imagesPerSecond() / peerRun.imagesPerSecond(),
-          training.accuracy(),
-          peerRun.accuracy(),
-          peerRun.threads(),
-          training.imagesPerSecond() / oneWorker);
-    }
-  }
-
-  /** A training by Trainyard; the components are those of {@link Comparison}. */
-  record ClusterTraining(int workers, double imagesPerSecond, double accuracy) {}
-
   List<String> lines(Style style) {
-    List<String> lines = new ArrayList<>();
-    lines.add("Machine: " + machine.cores() + " cores, " + machine.processor());
-    lines.add("Java:    " + machine.java());
-    lines.add(
-        "Cluster: master, workers: %s; Trainyard %s"
-            .formatted(cluster.workers(), cluster.version()));
-    lines.add("Dataset: " + dataset + (quick ? "; one epoch per training" : ""));
+    List<String> lines = new ArrayList<>(heading());
+    lines.addAll(List.of("", "Training, in images/s of the fastest epoch:"));
+    lines.addAll(trainingTable().lines(style));
+    lines.addAll(List.of("", "Testing all test images:"));
+    lines.addAll(testTable().lines(style));
     lines.add("");
-    lines.addAll(table().lines(style));
-    lines.add("");
-    lines.add("Images/s are those of the fastest epoch. RATIO is Trainyard's speed / PyTorch's.");
+    lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds above, of times below.");
+    lines.add("For one worker, PyTorch has one thread; for more, its fastest number of threads.");
+    lines.add("OF PEAK is the share of its cores' peak that Trainyard reaches.");
     return lines;
   }
 
-  private Table table() {
+  private List<String> heading() {
+    return List.of(
+        "Machine: " + machine.cores() + " cores, " + machine.processor(),
+        "Peak:    %d GFLOPS on one core and %d on all, in a product of float32 matrices"
+            .formatted(Math.round(peak.oneThreadGflops()), Math.round(peak.allThreadsGflops())),
+        "Java:    " + machine.java(),
+        "Cluster: master, workers: %s; Trainyard %s"
+            .formatted(cluster.workers(), cluster.version()),
+        "Peer:    " + peer,
+        "Dataset: " + dataset + (quick ? "; one epoch per training" : ""));
+  }
+
+  private Table trainingTable() {
     Table table =
         new Table(
             "MODEL",
             ">WORKERS",
-            ">IMAGES/S",
+            ">TRAINYARD",
             ">SPEEDUP",
-            ">TEST",
-            ">" + peer.toUpperCase(Locale.ROOT),
+            ">OF PEAK",
+            ">PYTORCH",
             ">THREADS",
-            ">TEST",
             ">RATIO");
-    for (Comparison comparison : models) {
+    for (PeerComparison row : models) {
+      Double share = row.peakShare();
       table.row(
-          comparison.model().name().toLowerCase(Locale.ROOT),
-          Integer.toString(comparison.workers()),
-          QuantityFormat.count(Math.round(comparison.imagesPerSecond())),
-          ratio(comparison.speedup()),
-          QuantityFormat.percent(comparison.accuracy()),
-          QuantityFormat.count(Math.round(comparison.peerImagesPerSecond())),
-          Integer.toString(comparison.peerThreads()),
-          QuantityFormat.percent(comparison.peerAccuracy()),
-          ratio(comparison.ratio()));
+          row.model().name().toLowerCase(Locale.ROOT),
+          Integer.toString(row.workers()),
+          QuantityFormat.count(Math.round(row.imagesPerSecond())),
+          twoDecimals(row.speedup()),
+          share == null ? "-" : Math.round(100 * share) + " %",
+          QuantityFormat.count(Math.round(row.matched().imagesPerSecond())),
+          Integer.toString(row.matched().threads()),
+          twoDecimals(row.matched().ratio()));
     }
     return table;
   }
 
-  private static String ratio(double ratio) {
-    return String.format(Locale.ROOT, "%.2f", ratio);
+  private Table testTable() {
+    Table table =
+        new Table(
+            "MODEL", ">WORKERS", ">TRAINYARD", ">ACCURACY", ">PYTORCH", ">ACCURACY", ">RATIO");
+    for (PeerComparison row : models) {
+      table.row(
+          row.model().name().toLowerCase(Locale.ROOT),
+          Integer.toString(row.workers()),
+          twoDecimals(row.testSeconds()) + " s",
+          QuantityFormat.percent(row.accuracy()),
+          twoDecimals(row.matched().testSeconds()) + " s",
+          QuantityFormat.percent(row.matched().accuracy()),
+          twoDecimals(row.matched().testRatio()));
+    }
+    return table;
+  }
+
+  private static String twoDecimals(double number) {
+    return String.format(Locale.ROOT, "%.2f", number);
   }
 }

@@ -2,12 +2,13 @@ package io.trainyard.tools.bench;
 
 import io.trainyard.client.Export;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.tools.bench.PeerBenchReport.ClusterTraining;
-import io.trainyard.tools.bench.PeerBenchReport.Comparison;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
+import io.trainyard.tools.bench.PeerComparison.Trainings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class PeerBenchmark {
   private final List<ModelType> models;
   private final boolean quick;
   private final int workers;
-  private String peerVersion = "";
+  private final Machine machine = Machine.here();
 
   /**
    * @param quick whether each training has one epoch only
@@ -40,26 +41,29 @@ final class PeerBenchmark {
     this.workers = session.reader().workerCount();
   }
 
-  PeerBenchReport run() throws IOException, InterruptedException {
+  PeerBenchReport run(MatrixPeak peak) throws IOException, InterruptedException {
     BenchReport.Cluster cluster = session.describeCluster();
     session.notice("Storing MNIST ...");
     String dataset = session.client().datasets().storeMnist().name();
-    Path export = Files.createTempFile("trainyard-bench-", ".zip");
-    // Also after Ctrl+C.
-    export.toFile().deleteOnExit();
-    session
-        .client()
-        .transfers()
-        .export(
-            new Export(List.of(), List.of(), List.of(dataset), false),
-            export,
-            TransferProgress.NONE);
-    List<Comparison> comparisons = new ArrayList<>();
+    Path export = export(dataset);
+    List<PeerComparison> comparisons = new ArrayList<>();
+    String version = "";
     for (ModelType model : models) {
-      comparisons.addAll(new Turns(model, dataset, export).take());
+      Trainings trainings = new Turns(model, dataset, export).take();
+      comparisons.addAll(trainings.compare(peak));
+      version = trainings.peer().get(0).version();
     }
     return new PeerBenchReport(
-        Machine.here(), cluster, dataset, quick, "PyTorch " + peerVersion, comparisons);
+        machine, cluster, dataset, quick, "PyTorch " + version, peak, comparisons);
+  }
+
+  private Path export(String dataset) throws IOException {
+    Path file = Files.createTempFile("trainyard-bench-", ".zip");
+    // Also after Ctrl+C.
+    file.toFile().deleteOnExit();
+    Export content = new Export(List.of(), List.of(), List.of(dataset), false);
+    session.client().transfers().export(content, file, TransferProgress.NONE);
+    return file;
   }
 
   /** The trainings of one model type. */
@@ -68,7 +72,8 @@ final class PeerBenchmark {
     private final String name;
     private final String dataset;
     private final Path export;
-    private int threads = PeerProgram.FASTEST;
+    private final List<ClusterTraining> trainings = new ArrayList<>();
+    private final List<PeerRun> peerRuns = new ArrayList<>();
 
     Turns(ModelType model, String dataset, Path export) {
       this.model = model;
@@ -77,58 +82,67 @@ final class PeerBenchmark {
       this.export = export;
     }
 
-    /** More and more workers, each followed by PyTorch. */
-    List<Comparison> take() throws InterruptedException {
-      List<Comparison> comparisons = new ArrayList<>();
-      double oneWorker = 0;
-      for (int count : workerCounts(workers)) {
-        session.notice("Training %s with Trainyard, workers: %d ...".formatted(name, count));
-        session.reader().awaitFreeWorkers(workers);
-        try (BenchRun benchRun = submit(count)) {
-          RunView run = benchRun.awaitEnd();
-          ClusterTraining training = training(run, benchRun.timings().bestImagesPerSecond());
-          oneWorker = count == 1 ? training.imagesPerSecond() : oneWorker;
-          PeerRun peerRun = trainWithPeer(run.hyperparameters());
-          comparisons.add(Comparison.of(model, training, peerRun, oneWorker));
-        }
+    /** One worker, PyTorch on one thread, more and more workers, PyTorch on several threads. */
+    Trainings take() throws InterruptedException {
+      RunView first = trainWithCluster(1);
+      trainWithPeer(first, List.of(1));
+      for (int count : countsAboveOne(workers)) {
+        trainWithCluster(count);
       }
-      return comparisons;
+      if (machine.cores() > 1) {
+        trainWithPeer(first, threadCounts(machine.cores()));
+      }
+      return new Trainings(model, trainings, peerRuns);
     }
 
-    private BenchRun submit(int count) {
-      return session.submit(
-          model,
-          new TaskRequest(
-              dataset,
-              quick ? 1 : null,
-              null,
-              null,
-              null,
-              count,
-              "bench " + name + ", workers: " + count,
-              List.of("bench"),
-              null));
-    }
-
-    private PeerRun trainWithPeer(Hyperparameters hyperparameters) throws InterruptedException {
-      session.notice("Training " + name + " with PyTorch ...");
+    private RunView trainWithCluster(int count) throws InterruptedException {
+      session.notice("Training %s with Trainyard, workers: %d ...".formatted(name, count));
       session.reader().awaitFreeWorkers(workers);
-      PeerRun peerRun = peer.train(export, model, hyperparameters, threads);
-      threads = peerRun.threads();
-      peerVersion = peerRun.version();
-      return peerRun;
+      try (BenchRun benchRun = session.submit(model, request(count))) {
+        RunView run = benchRun.awaitEnd();
+        RunResult result = ClusterBenchmark.result(run);
+        trainings.add(
+            new ClusterTraining(
+                Objects.requireNonNullElse(run.workers(), 1),
+                benchRun.timings().bestImagesPerSecond(),
+                result.testAccuracy(),
+                result.seconds().test()));
+        return run;
+      }
+    }
+
+    private TaskRequest request(int count) {
+      String title = "bench " + name + ", workers: " + count;
+      return new TaskRequest(
+          dataset, quick ? 1 : null, null, null, null, count, title, List.of("bench"), null);
+    }
+
+    private void trainWithPeer(RunView like, List<Integer> threads) throws InterruptedException {
+      String howMany = threads.equals(List.of(1)) ? "one thread" : "several threads";
+      session.notice("Training %s with PyTorch on %s ...".formatted(name, howMany));
+      session.reader().awaitFreeWorkers(workers);
+      PeerRun peerRun = peer.train(export, model, like.hyperparameters(), threads);
+      long parameters = ClusterBenchmark.result(like).parameters();
+      if (peerRun.parameters() != parameters) {
+        throw new LocalClusterException(
+            "The %s has %d parameters in the cluster and %d in PyTorch: run the bench of the cluster's version."
+                .formatted(model, parameters, peerRun.parameters()));
+      }
+      peerRuns.add(peerRun);
     }
   }
 
-  /** 1, 2, 4 and so on, and last all. */
-  static List<Integer> workerCounts(int workers) {
-    Stream<Integer> fewer = Stream.iterate(1, count -> count < workers, count -> 2 * count);
-    return Stream.concat(fewer, Stream.of(Math.max(1, workers))).toList();
+  /** 2, 4, 8 and so on, and last all. */
+  static List<Integer> countsAboveOne(int all) {
+    Stream<Integer> fewer = Stream.iterate(2, count -> count < all, count -> 2 * count);
+    return Stream.concat(fewer, Stream.of(all)).filter(count -> count > 1).toList();
   }
 
-  private static ClusterTraining training(RunView run, double imagesPerSecond) {
-    double accuracy = ClusterBenchmark.result(run).testAccuracy();
-    return new ClusterTraining(
-        Objects.requireNonNullElse(run.workers(), 1), imagesPerSecond, accuracy);
+  /** Also half of the cores, because two of them often share one unit for arithmetic. */
+  static List<Integer> threadCounts(int cores) {
+    return Stream.concat(countsAboveOne(cores / 2).stream(), countsAboveOne(cores).stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

@@ -7,59 +7,104 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.tools.bench.PeerBenchReport.ClusterTraining;
-import io.trainyard.tools.bench.PeerBenchReport.Comparison;
+import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
+import io.trainyard.tools.bench.PeerComparison.Trainings;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerBenchReportTest {
-  private static final PeerBenchReport REPORT =
-      new PeerBenchReport(
-          new Machine(2, "Quick 9", "17.0.1"),
-          new BenchReport.Cluster("1.0", 2, 2, 0),
-          "mnist",
-          false,
-          "PyTorch 2.7.1",
-          List.of(
-              comparison(new ClusterTraining(1, 12_000, 0.9787), 16_000, 0.9781),
-              comparison(new ClusterTraining(2, 18_000, 0.9786), 15_000, 0.9782)));
+  private static final MatrixPeak PEAK = new MatrixPeak(50, 90);
+  private static final List<ClusterTraining> CLUSTER =
+      List.of(
+          new ClusterTraining(1, 12_000, 0.9787, 0.3),
+          new ClusterTraining(2, 18_000, 0.9786, 0.25));
+  private static final PeerRun ONE_THREAD =
+      new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 500, 2_000_000L);
+  private static final PeerRun TWO_THREADS =
+      new PeerRun("2.13.0", 2, 15_000, 0.9782, 0.125, 500, 2_000_000L);
 
-  private static Comparison comparison(ClusterTraining training, double speed, double accuracy) {
-    return Comparison.of(ModelType.MLP, training, new PeerRun("2.7.1", 2, speed, accuracy), 12_000);
+  private static PeerBenchReport report(ModelType model, PeerRun... peer) {
+    return new PeerBenchReport(
+        new Machine(2, "Quick 9", "17.0.1"),
+        new BenchReport.Cluster("1.0", 2, 2, 0),
+        "mnist",
+        false,
+        "PyTorch 2.13.0",
+        PEAK,
+        new Trainings(model, CLUSTER, List.of(peer)).compare(PEAK));
+  }
+
+  private static JsonNode json(String text) throws IOException {
+    return Json.tree(text.getBytes(UTF_8));
   }
 
   @Test
   void theNumberOfWorkersDoublesUntilAllTakePart() {
-    assertThat(PeerBenchmark.workerCounts(1)).containsExactly(1);
-    assertThat(PeerBenchmark.workerCounts(2)).containsExactly(1, 2);
-    assertThat(PeerBenchmark.workerCounts(6)).containsExactly(1, 2, 4, 6);
+    assertThat(PeerBenchmark.countsAboveOne(1)).isEmpty();
+    assertThat(PeerBenchmark.countsAboveOne(2)).containsExactly(2);
+    assertThat(PeerBenchmark.countsAboveOne(6)).containsExactly(2, 4, 6);
   }
 
   @Test
-  void jsonHasAnObjectForEachModelAndNumberOfWorkers() throws IOException {
-    JsonNode models = Json.tree(Json.text(REPORT).getBytes(UTF_8)).get("models");
-
-    assertThat(models).hasSize(2);
-    assertThat(models.get(0).get("ratio").asDouble()).isEqualTo(0.75);
-    JsonNode two = models.get(1);
-    assertThat(two.get("model").asText()).isEqualTo("MLP");
-    assertThat(two.get("workers").asInt()).isEqualTo(2);
-    assertThat(two.get("imagesPerSecond").asDouble()).isEqualTo(18_000);
-    assertThat(two.get("peerImagesPerSecond").asDouble()).isEqualTo(15_000);
-    assertThat(two.get("ratio").asDouble()).isEqualTo(1.2);
-    assertThat(two.get("accuracy").asDouble()).isEqualTo(0.9786);
-    assertThat(two.get("peerAccuracy").asDouble()).isEqualTo(0.9782);
-    assertThat(two.get("speedup").asDouble()).isEqualTo(1.5);
+  void pyTorchAlsoTriesHalfOfTheCores() {
+    assertThat(PeerBenchmark.threadCounts(2)).containsExactly(2);
+    assertThat(PeerBenchmark.threadCounts(12)).containsExactly(2, 4, 6, 8, 12);
   }
 
   @Test
-  void showsBothSpeedsAndTheirRatio() {
-    assertThat(REPORT.lines(Style.PLAIN))
-        .contains("Machine: 2 cores, Quick 9", "Dataset: mnist")
-        .anyMatch(line -> line.contains("PYTORCH 2.7.1"))
-        .anyMatch(
-            line ->
-                line.matches("mlp +2 +18,000 +1\\.50 +97\\.86 % +15,000 +2 +97\\.82 % +1\\.20"));
+  void jsonComparesOneWorkerWithTheFastestPyTorchAndWithOneThread() throws IOException {
+    JsonNode report = json(Json.text(report(ModelType.MLP, ONE_THREAD, TWO_THREADS)));
+
+    assertThat(report.get("peak"))
+        .isEqualTo(json("{\"oneThreadGflops\": 50.0, \"allThreadsGflops\": 90.0}"));
+    assertThat(report.get("models")).hasSize(2);
+    assertThat(report.get("models").get(0))
+        .isEqualTo(
+            json(
+                """
+                {"model": "MLP", "workers": 1, "imagesPerSecond": 12000.0, "speedup": 1.0,
+                 "accuracy": 0.9787, "testSeconds": 0.3, "peakShare": 0.48, "ratio": 0.8,
+                 "peerImagesPerSecond": 15000.0, "peerAccuracy": 0.9782, "peerThreads": 2,
+                 "matched": {"threads": 1, "imagesPerSecond": 10000.0, "accuracy": 0.9781,
+                             "testSeconds": 0.2, "ratio": 1.2, "testRatio": %s}}
+                """
+                    .formatted(0.3 / 0.2)));
+  }
+
+  @Test
+  void textShowsSpeedsTestTimesAndTheirRatios() {
+    assertThat(report(ModelType.MLP, ONE_THREAD, TWO_THREADS).lines(Style.PLAIN))
+        .map(line -> line.replaceAll(" +", " "))
+        .containsSubsequence(
+            "Peak: 50 GFLOPS on one core and 90 on all, in a product of float32 matrices",
+            "Peer: PyTorch 2.13.0",
+            "mlp 1 12,000 1.00 48 % 10,000 1 1.20",
+            "mlp 2 18,000 1.50 40 % 15,000 2 1.20",
+            "mlp 1 0.30 s 97.87 % 0.20 s 97.81 % 1.50",
+            "mlp 2 0.25 s 97.86 % 0.13 s 97.82 % 2.00");
+  }
+
+  @Test
+  void severalWorkersAreComparedWithOneThreadIfThatIsFastest() {
+    PeerRun slower = new PeerRun("2.13.0", 2, 9_000, 0.9782, 0.1, 500, 2_000_000L);
+
+    PeerComparison two = report(ModelType.MLP, ONE_THREAD, slower).models().get(1);
+
+    assertThat(two.peerThreads()).isEqualTo(1);
+    assertThat(two.matched().ratio()).isEqualTo(1.8);
+  }
+
+  @Test
+  void aCnnHasNoShareOfThePeak() {
+    PeerRun cnn = new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 500, null);
+
+    assertThat(report(ModelType.CNN, cnn).lines(Style.PLAIN))
+        .anyMatch(line -> line.matches("cnn +2 +18,000 +1\\.50 +- +10,000 +1 +1\\.80"));
+  }
+
+  @Test
+  void twoWorkersOnManyCoresHaveThePeakOfTwoCores() {
+    assertThat(new MatrixPeak(50, 400).share(60e9, 2)).isEqualTo(0.6);
   }
 }

@@ -6,61 +6,95 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell stands in for Python")
 class PeerProgramTest {
   @TempDir Path clone;
-  private Path target;
-  private Installation installation;
+  private final List<String> notices = new ArrayList<>();
 
-  @BeforeEach
-  void buildClone() throws IOException {
-    Path lib = clone.resolve("infra/distribution/target/trainyard/lib");
-    Files.createDirectories(lib.resolve("node"));
-    Files.createDirectories(lib.resolve("child"));
-    installation = new Installation.Distribution(lib);
-    target = clone.resolve("infra/peer/target");
+  private PeerProgram find() throws InterruptedException {
+    return PeerProgram.find(
+        new Installation.Distribution(clone.resolve("infra/distribution/target/trainyard/lib")),
+        Map.of("TRAINYARD_HOME", clone.resolve("home").toString(), "TRAINYARD_PYTHON", "sh"),
+        notices::add);
+  }
+
+  private PeerProgram program(String script) throws IOException, InterruptedException {
+    Path folder = Files.createDirectories(clone.resolve("infra/pytorch-benchmark"));
+    Files.writeString(folder.resolve("benchmark.py"), script);
+    return find();
+  }
+
+  private static PeerRun trainCnn(PeerProgram program) throws InterruptedException {
+    Hyperparameters settings = new Hyperparameters(4, 64, 0.003, 7);
+    return program.train(Path.of("mnist.zip"), ModelType.CNN, settings, List.of(2, 4));
   }
 
   @Test
-  void findsTheProgramThatTheCloneHasBuilt() throws IOException {
-    Files.createDirectories(target.resolve("classes"));
-    Files.createDirectories(target.resolve("lib"));
+  void passesTheSettingsToTheNamedPythonAndReadsItsLastLine() throws Exception {
+    PeerProgram program =
+        program(
+            """
+            echo "$@" >&2
+            echo '[W] a warning'
+            printf '{"version": "2.13.0", "threads": 4, "imagesPerSecond": 2950.5, "accuracy": 0.98,'
+            echo '"testSeconds": 0.85, "parameters": 225034, "flopPerItem": null}'
+            """);
 
-    assertThat(PeerProgram.find(installation, "Linux", "amd64").target()).isEqualTo(target);
+    PeerRun run = trainCnn(program);
+
+    assertThat(run).isEqualTo(new PeerRun("2.13.0", 4, 2950.5, 0.98, 0.85, 225_034, null));
+    assertThat(program.log())
+        .hasContent(
+            "--end-with-input train mnist.zip cnn --threads=2,4 --epochs=4 --batch-size=64"
+                + " --learning-rate=0.003 --seed=7 --units=128 --filters=32,64");
+    assertThat(notices).isEmpty();
   }
 
   @Test
   void saysThatAnInstallationHasNoPyTorch() {
-    assertThatThrownBy(() -> PeerProgram.find(installation, "Linux", "amd64"))
+    assertThatThrownBy(this::find)
         .isInstanceOf(LocalClusterException.class)
         .hasMessageContaining("run `./trainyard bench --peer` in a clone");
   }
 
   @Test
-  void saysThatOtherSystemsAreNotSupported() {
-    assertThatThrownBy(() -> PeerProgram.find(installation, "Mac OS X", "aarch64"))
+  void saysWhatToDoIfThePythonHasNoPyTorch() throws Exception {
+    PeerProgram program = program("printf 'Traceback\\nNo module named torch\\n' >&2; exit 1");
+
+    assertThatThrownBy(() -> program.measurePeak(2))
         .isInstanceOf(LocalClusterException.class)
-        .hasMessageContaining("needs Linux on x86-64, and this is Mac OS X on aarch64");
+        .hasMessageContainingAll(
+            "(No module named torch; see " + program.log(), "set TRAINYARD_PYTHON to");
   }
 
   @Test
-  void saysWhyTheProgramFailed() throws IOException {
-    Files.createDirectories(target);
-    PeerProgram broken = new PeerProgram(target, new ClassPath(clone, List.of()));
+  void givesTheExitCodeOfAProgramThatEndsWithoutAWord() throws Exception {
+    PeerProgram program = program("exit 137");
 
-    assertThatThrownBy(
-            () -> broken.train(clone, ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP), 1))
-        .isInstanceOf(LocalClusterException.class)
-        .hasMessageContaining("ChildMain")
-        .hasMessageContaining("peer.log");
+    assertThatThrownBy(() -> trainCnn(program))
+        .hasMessage("PyTorch could not train the CNN: exit code 137");
+  }
+
+  @Test
+  void rejectsOutputWithoutAResult() throws Exception {
+    for (String output : List.of("", "Killed", "{}", "{\"threads\":0}", "{\"version\":")) {
+      PeerProgram program = program("echo '" + output + "'");
+
+      assertThatThrownBy(() -> trainCnn(program))
+          .as(output)
+          .isInstanceOf(LocalClusterException.class);
+    }
   }
 }

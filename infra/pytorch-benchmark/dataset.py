@@ -1,0 +1,60 @@
+"""Reads a file of `trainyard export`, so that PyTorch gets the splits that the cluster has."""
+
+import json
+import math
+from dataclasses import dataclass
+from pathlib import Path
+from zipfile import ZipFile
+
+import torch
+from torch import Tensor
+
+LABEL_BYTES = 2
+
+
+@dataclass(frozen=True)
+class Split:
+    """Grey pictures as [item, row, column] with values from 0 to 1, and the class of each."""
+
+    images: Tensor
+    labels: Tensor
+
+    def __len__(self) -> int:
+        return len(self.labels)
+
+
+@dataclass(frozen=True)
+class Dataset:
+    rows: int
+    columns: int
+    classes: int
+    training: Split
+    validation: Split
+    test: Split
+
+
+def read_export(path: Path) -> Dataset:
+    """Reads the first dataset of the export into memory."""
+    with ZipFile(path) as export:
+        datasets = json.loads(export.read("trainyard.json"))["datasets"]
+        if not datasets:
+            raise ValueError(f"{path} contains no dataset")
+        manifest = json.loads(export.read(f"blobs/{datasets[0]}"))
+        if len(manifest["itemShape"]) != 2 or manifest.get("numbers", "BYTE") != "BYTE":
+            raise ValueError(f"the dataset in {path} does not consist of grey pictures")
+        rows, columns = manifest["itemShape"]
+        training, validation, test = (
+            _read_split(export, manifest[name]["chunks"], (rows, columns))
+            for name in ("training", "validation", "test")
+        )
+    return Dataset(rows, columns, manifest["classes"], training, validation, test)
+
+
+def _read_split(export: ZipFile, chunks: list[str], shape: tuple[int, int]) -> Split:
+    """An item is a big-endian label of two bytes, followed by one byte for each pixel."""
+    content = bytearray().join(export.read(f"blobs/{chunk}") for chunk in chunks)
+    if not content:
+        raise ValueError("the dataset needs items for training, validation and test")
+    items = torch.frombuffer(content, dtype=torch.uint8).view(-1, LABEL_BYTES + math.prod(shape))
+    labels = items[:, 0].long() * 256 + items[:, 1].long()
+    return Split(items[:, LABEL_BYTES:].float().div_(255).view(-1, *shape), labels)

@@ -1,4 +1,0 @@
-@NullMarked
-package io.trainyard.peer;
-
-import org.jspecify.annotations.NullMarked;
