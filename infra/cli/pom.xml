@@ -72,6 +72,17 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The tests of infra/tools run commands with CommandTestCluster, too. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>

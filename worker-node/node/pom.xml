@@ -98,6 +98,11 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
+      <artifactId>client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trainyard</groupId>
       <artifactId>local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
