@@ -18,7 +18,6 @@ public record WorkerActivity(String key, Optional<String> run) {
     Optional<String> name =
         Optional.ofNullable(runId).map(id -> snapshot.run(id).map(RunTexts::name).orElse(id));
     String state = own != null ? "busy" : name.isPresent() ? "helping" : "idle";
-    return new WorkerActivity(
-        worker.status().equals("UP") ? "health." + state : "health.lost", name);
+    return new WorkerActivity(worker.isUp() ? "health." + state : "health.lost", name);
   }
 }

@@ -27,7 +27,7 @@ public final class ServiceProblems {
     }
     List<String> lost =
         cluster.workers().stream()
-            .filter(worker -> !worker.status().equals("UP"))
+            .filter(worker -> !worker.isUp())
             .map(WorkerView::workerId)
             .toList();
     // Without any worker, the cluster reports a problem itself.

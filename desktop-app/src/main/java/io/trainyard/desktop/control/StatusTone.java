@@ -3,6 +3,7 @@ package io.trainyard.desktop.control;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.search.SearchState;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Arrays;
 import java.util.Locale;
 import javafx.scene.Node;
@@ -47,6 +48,15 @@ public enum StatusTone {
       case UP -> SUCCESS;
       case DEGRADED -> WARNING;
       case DOWN -> DANGER;
+    };
+  }
+
+  public static StatusTone of(ServiceStatus.State state) {
+    return switch (state) {
+      case UP -> SUCCESS;
+      case STARTING, STOPPING -> WARNING;
+      case SILENT, RESTARTING -> DANGER;
+      case WAITING, DOWN -> NEUTRAL;
     };
   }
 }

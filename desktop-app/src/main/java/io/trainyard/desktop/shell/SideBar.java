@@ -155,7 +155,7 @@ final class SideBar implements AutoCloseable {
     if (view == null) {
       return;
     }
-    long workers = view.workers().stream().filter(SideBar::isUp).count();
+    long workers = view.workers().stream().filter(WorkerView::isUp).count();
     boolean complete = workers == view.workers().size();
     Health.State health = view.health().status();
     // The cluster itself counts as up as long as it has a worker.
@@ -167,10 +167,6 @@ final class SideBar implements AutoCloseable {
         complete
             ? texts.get("shell.clusterFacts", workers)
             : texts.get("shell.someWorkers", workers, view.workers().size()));
-  }
-
-  private static boolean isUp(WorkerView worker) {
-    return worker.status().equals("UP");
   }
 
   private void show(String name, StatusTone tone, String word, String facts) {

@@ -218,7 +218,8 @@ final class WelcomePanel {
     String after = up == null ? "" : texts.get("welcome.after", time(Duration.between(began, up)));
     StatePill state =
         new StatePill(
-            tone(service), texts.get("service." + service.state().toLowerCase(Locale.ROOT)));
+            StatusTone.of(service.state()),
+            texts.get("service." + service.state().name().toLowerCase(Locale.ROOT)));
     HBox row =
         LabelFactory.line(
             10,
@@ -229,15 +230,6 @@ final class WelcomePanel {
             state);
     row.getStyleClass().add("row");
     return row;
-  }
-
-  private static StatusTone tone(ServiceStatus service) {
-    return switch (service.state()) {
-      case "UP" -> StatusTone.SUCCESS;
-      case "STARTING", "STOPPING" -> StatusTone.WARNING;
-      case "RESTARTING", "SILENT" -> StatusTone.DANGER;
-      default -> StatusTone.NEUTRAL;
-    };
   }
 
   private void tick() {

@@ -61,8 +61,7 @@ public final class RunTexts {
   /** How an attempt of a run has ended, or what it does now. */
   public String outcome(RunView run, AttemptView attempt) {
     boolean stopped =
-        attempt.outcome().equals("CANCELLED")
-            && DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
+        attempt.wasCancelled() && DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
     String outcome = stopped ? DisplayedState.STOPPED_EARLY.name() : attempt.outcome();
     return texts.get("run.outcome." + outcome.toLowerCase(Locale.ROOT));
   }

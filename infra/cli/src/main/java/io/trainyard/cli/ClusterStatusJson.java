@@ -95,17 +95,17 @@ record ClusterStatusJson(
           "container",
           null,
           composeContainer.address(),
-          composeContainer.state(),
+          composeContainer.state().name(),
           null);
     }
 
     static ServiceView of(ServiceStatus service, Map<String, String> runs) {
       return new ServiceView(
           service.name(),
-          service.kind(),
+          service.kind().label(),
           service.pid(),
           service.address(),
-          service.state(),
+          service.state().name(),
           runs.get(service.name()));
     }
   }

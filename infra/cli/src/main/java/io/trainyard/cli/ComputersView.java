@@ -40,7 +40,7 @@ record ComputersView(List<Entry> computers) {
     Map<String, Entry> computers = new TreeMap<>();
     for (WorkerView worker : workers.workers()) {
       Computer computer = worker.computer();
-      if (computer != null && worker.status().equals("UP")) {
+      if (computer != null && worker.isUp()) {
         Entry known = computers.get(computer.name());
         List<String> names = new ArrayList<>(known == null ? List.of() : known.workers());
         names.add(worker.workerId());

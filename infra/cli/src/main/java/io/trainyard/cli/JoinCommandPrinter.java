@@ -70,7 +70,7 @@ final class JoinCommandPrinter {
               .orElseThrow(() -> new LocalClusterException("The local cluster has stopped."))
               .services()
               .stream()
-              .filter(service -> service.kind().equals(ServiceKind.GATEWAY.label()))
+              .filter(service -> service.kind() == ServiceKind.GATEWAY)
               .findFirst();
       if (gateway.isPresent() && gateway.get().isUp()) {
         String address = gateway.get().address();

@@ -60,7 +60,7 @@ final class RunningClusterPrinter {
         show(service, stateText(service));
       } else if (service.isUp() && service.restarts() > before.restarts()) {
         // The service restarted between two status updates.
-        show(service, "RESTARTING");
+        show(service, ServiceStatus.State.RESTARTING.name());
         show(service, stateText(service));
       }
     }
@@ -72,6 +72,6 @@ final class RunningClusterPrinter {
   }
 
   private static String stateText(ServiceStatus service) {
-    return service.why() == null ? service.state() : service.state() + ", " + service.why();
+    return service.state() + (service.why() == null ? "" : ", " + service.why());
   }
 }

@@ -83,7 +83,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   /** The master, or the way to it from a computer that has joined the cluster of another one. */
   private static Optional<URI> master(LocalClusterStatus status) {
-    Set<String> kinds = Set.of(ServiceKind.MASTER.label(), ServiceKind.TUNNEL.label());
+    Set<ServiceKind> kinds = Set.of(ServiceKind.MASTER, ServiceKind.TUNNEL);
     return status.services().stream()
         .filter(service -> kinds.contains(service.kind()) && service.isUp())
         .findFirst()

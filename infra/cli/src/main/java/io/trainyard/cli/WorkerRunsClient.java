@@ -42,7 +42,7 @@ final class WorkerRunsClient {
   Map<String, String> currentRuns(List<ServiceStatus> services) {
     Map<String, CompletableFuture<Optional<String>>> requests = new TreeMap<>();
     services.stream()
-        .filter(service -> service.isUp() && service.kind().equals(ServiceKind.WORKER.label()))
+        .filter(service -> service.isUp() && service.kind() == ServiceKind.WORKER)
         .forEach(worker -> requests.put(worker.name(), request(worker)));
     Map<String, String> runs = new TreeMap<>();
     requests.forEach((worker, run) -> run.join().ifPresent(id -> runs.put(worker, id)));

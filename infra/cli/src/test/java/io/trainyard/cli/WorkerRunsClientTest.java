@@ -10,8 +10,10 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.home.LocalAccessToken;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,6 +72,8 @@ class WorkerRunsClientTest {
   private Map<String, String> currentRuns(NodeCheck check) {
     String address = "http://127.0.0.1:" + worker.getAddress().getPort();
     return new WorkerRunsClient(new LocalAccessToken("secret"), check)
-        .currentRuns(List.of(new ServiceStatus("worker-1", "worker", 1L, address, "UP", null, 0)));
+        .currentRuns(
+            List.of(
+                new ServiceStatus("worker-1", ServiceKind.WORKER, 1L, address, State.UP, null, 0)));
   }
 }

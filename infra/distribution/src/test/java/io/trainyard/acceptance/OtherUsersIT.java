@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trainyard.contract.api.Route;
+import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -79,8 +80,8 @@ class OtherUsersIT {
 
   @Test
   void nodesAnswerOnlyTheOpenRoutesWithoutTheToken() throws IOException {
-    List<String> nodes = new ArrayList<>(CLUSTER.services("master"));
-    nodes.addAll(CLUSTER.services("worker"));
+    List<String> nodes = new ArrayList<>(CLUSTER.services(ServiceKind.MASTER));
+    nodes.addAll(CLUSTER.services(ServiceKind.WORKER));
     try (OtherUserRequests stranger = new OtherUserRequests()) {
       for (URI node : nodes.stream().map(URI::create).toList()) {
         for (Route route : Route.values()) {

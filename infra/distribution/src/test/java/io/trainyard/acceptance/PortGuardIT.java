@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.supervise.ServiceStatus;
@@ -56,7 +57,7 @@ class PortGuardIT {
   @Test
   @Order(1)
   void nobodyElseGetsThePortOfAServiceThatRestarts() throws IOException {
-    List<String> unguarded = List.of(addressOf("redis"), addressOf("worker"));
+    List<String> unguarded = List.of(addressOf(ServiceKind.REDIS), addressOf(ServiceKind.WORKER));
     List<String> ports =
         ListeningPorts.of(supervisor()).stream()
             .map(PortGuardIT::text)
@@ -78,14 +79,14 @@ class PortGuardIT {
   }
 
   private static boolean isGuarded(ServiceStatus service) {
-    return !List.of("redis", "worker").contains(service.kind());
+    return !List.of(ServiceKind.REDIS, ServiceKind.WORKER).contains(service.kind());
   }
 
   /** Such a program would silently get some of the worker's connections. */
   @Test
   @Order(1)
   void anotherProgramOfTheUserCannotShareThePortOfAWorker() throws IOException {
-    URI worker = URI.create(cluster().services("worker").get(0));
+    URI worker = URI.create(cluster().services(ServiceKind.WORKER).get(0));
     try (ServerSocket other = new ServerSocket()) {
       other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
       assertThatThrownBy(
@@ -100,7 +101,7 @@ class PortGuardIT {
   @Test
   @Order(2)
   void whoeverTakesThePortOfRedisGetsNoPassword() {
-    String redis = addressOf("redis");
+    String redis = addressOf(ServiceKind.REDIS);
     try (PortTakerProcess taker = new PortTakerProcess(List.of(redis))) {
       // Redis can be back before the other user's program has tried again.
       await()
@@ -147,7 +148,7 @@ class PortGuardIT {
     ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
   }
 
-  private static String addressOf(String service) {
+  private static String addressOf(ServiceKind service) {
     return URI.create(cluster().services(service).get(0)).getAuthority();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
@@ -165,15 +166,15 @@ public final class TestCluster implements AutoCloseable {
   /** The address of the master. */
   URI master() {
     if (master == null) {
-      master = URI.create(services("master").get(0));
+      master = URI.create(services(ServiceKind.MASTER).get(0));
     }
     return master;
   }
 
   /** The addresses of all services of a kind. */
-  public List<String> services(String kind) {
+  public List<String> services(ServiceKind kind) {
     return status().services().stream()
-        .filter(service -> service.kind().equals(kind))
+        .filter(service -> service.kind() == kind)
         .map(ServiceStatus::address)
         .toList();
   }

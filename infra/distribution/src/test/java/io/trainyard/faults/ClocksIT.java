@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.node.messaging.KafkaClients;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,7 @@ class ClocksIT extends FaultTest {
 
   /** Completes a run while a broker with a shifted clock writes the timestamps of the journal. */
   private String runWhileBrokerLeads(Map<String, String> shiftedClock) throws Exception {
-    String bootstrap = String.join(",", cluster.cluster().services("kafka"));
+    String bootstrap = String.join(",", cluster.cluster().services(ServiceKind.KAFKA));
     try (Admin admin =
             new KafkaClients(bootstrap, "clocks", cluster.cluster().login().kafkaClient())
                 .admin("elections");

@@ -17,6 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.CassandraLogin;
@@ -100,13 +101,13 @@ final class FaultTestCluster implements ObservedCluster {
   }
 
   private Observers connect() {
-    List<URI> masters = cluster.services("master").stream().map(URI::create).toList();
+    List<URI> masters = cluster.services(ServiceKind.MASTER).stream().map(URI::create).toList();
     TrainyardClient client = new TrainyardClient(ClientConfig.of(masters, token()));
     ServiceLogin login = cluster.login();
     JournalObserver journalObserver =
-        new JournalObserver(String.join(",", cluster.services("kafka")), login);
+        new JournalObserver(String.join(",", cluster.services(ServiceKind.KAFKA)), login);
     List<InetSocketAddress> cassandra =
-        cluster.services("cassandra").stream()
+        cluster.services(ServiceKind.CASSANDRA).stream()
             .map(address -> URI.create("cql://" + address))
             .map(uri -> new InetSocketAddress(uri.getHost(), uri.getPort()))
             .toList();
@@ -295,9 +296,7 @@ final class FaultTestCluster implements ObservedCluster {
 
   /** The workers that send heartbeats. The master also lists workers of earlier tests as LOST. */
   List<WorkerView> workersUp() {
-    return client().cluster().workers().workers().stream()
-        .filter(worker -> worker.status().equals("UP"))
-        .toList();
+    return client().cluster().workers().workers().stream().filter(WorkerView::isUp).toList();
   }
 
   /** Waits until all services are up and all slots are free. */

@@ -17,6 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
@@ -59,7 +60,7 @@ class HelperLossIT {
   static void trainWithoutFaults() throws IOException {
     cluster = TestCluster.start(Map.of("TRAINYARD_PORTS", "any"), "--workers", "" + WORKERS);
     processes = new ClusterProcesses(cluster.home());
-    URI master = URI.create(cluster.services("master").get(0));
+    URI master = URI.create(cluster.services(ServiceKind.MASTER).get(0));
     String token = TrainyardHome.open(cluster.home()).token().secret();
     client = new TrainyardClient(ClientConfig.of(List.of(master), token));
     observed = new Observed(cluster, processes, client, token);
@@ -93,9 +94,7 @@ class HelperLossIT {
   }
 
   private static boolean areFree(List<WorkerView> workers) {
-    return workers.stream()
-            .filter(worker -> worker.status().equals("UP") && worker.freeSlots() > 0)
-            .count()
+    return workers.stream().filter(worker -> worker.isUp() && worker.freeSlots() > 0).count()
         == WORKERS;
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.TelemetrySender;
 import java.time.Duration;
@@ -101,7 +102,7 @@ class SlowReadersIT extends FaultTest {
 
   /** Writes all lines at an even rate. */
   private void write() throws InterruptedException {
-    String bootstrap = String.join(",", cluster.cluster().services("kafka"));
+    String bootstrap = String.join(",", cluster.cluster().services(ServiceKind.KAFKA));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     AtomicInteger written = new AtomicInteger();
     try (TelemetrySender telemetry =

@@ -104,10 +104,7 @@ final class UnsupervisedNode implements AutoCloseable {
     }
     return cluster.client().cluster().workers().workers().stream()
         .anyMatch(
-            worker ->
-                worker.workerId().equals(name)
-                    && worker.status().equals("UP")
-                    && worker.freeSlots() > 0);
+            worker -> worker.workerId().equals(name) && worker.isUp() && worker.freeSlots() > 0);
   }
 
   String name() {
@@ -165,7 +162,6 @@ final class UnsupervisedNode implements AutoCloseable {
         .until(
             () ->
                 cluster.client().cluster().workers().workers().stream()
-                    .noneMatch(
-                        worker -> worker.workerId().equals(name) && worker.status().equals("UP")));
+                    .noneMatch(worker -> worker.workerId().equals(name) && worker.isUp()));
   }
 }

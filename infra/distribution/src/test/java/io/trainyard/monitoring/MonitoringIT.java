@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.acceptance.TestCluster;
+import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -101,14 +102,14 @@ class MonitoringIT {
 
   /** The configuration of the containers, with other addresses and a shorter interval. */
   private static String config() {
-    List<String> workers = cluster.services("worker");
+    List<String> workers = cluster.services(ServiceKind.WORKER);
     String config =
         InfraFiles.text(InfraFiles.MONITORING.resolve("prometheus/prometheus.yml"))
             .replace("15s", "2s")
             .replace(
                 "rule_files: [/etc/prometheus/alerts.yml]",
                 "rule_files: [" + InfraFiles.ALERTS + "]")
-            .replace("master:5000", authority(cluster.services("master").get(0)))
+            .replace("master:5000", authority(cluster.services(ServiceKind.MASTER).get(0)))
             .replace("worker-1:8000", authority(workers.get(0)))
             .replace("worker-2:9001", authority(workers.get(1)));
     return exporters.replaceAddresses(config);

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** The programs that run as services of the local cluster. */
@@ -15,6 +16,7 @@ public enum ServiceKind {
   TUNNEL;
 
   /** The lower-case name that users and JSON see. */
+  @JsonValue
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.readiness.ReadinessCheck;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,7 +95,7 @@ class ServicesForTestsIT {
       await()
           .atMost(Duration.ofSeconds(20))
           .until(() -> services.status("cassandra-2").pid() == null);
-      assertThat(services.status("cassandra-2").state()).isEqualTo("DOWN");
+      assertThat(services.status("cassandra-2").state()).isEqualTo(State.DOWN);
       services.startService("cassandra-2");
       await().atMost(START).until(() -> services.status("cassandra-2").isUp());
     }

@@ -15,6 +15,7 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.ServiceNames;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.ServiceKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -85,7 +86,7 @@ final class ServicesCard {
   private Node dependency(Health.Dependency dependency, ClusterSnapshot snapshot) {
     KafkaStatus kafka = snapshot.kafka();
     String fact =
-        dependency.name().equals("kafka") && kafka != null
+        dependency.name().equals(ServiceKind.KAFKA.label()) && kafka != null
             ? texts.get("overview.brokers", kafka.brokers().size())
             : "";
     Double millis = dependency.latencyMillis();
@@ -102,7 +103,7 @@ final class ServicesCard {
   private Node worker(WorkerView worker, ClusterSnapshot snapshot) {
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
     String word = texts.get(activity.key());
-    if (!worker.status().equals("UP")) {
+    if (!worker.isUp()) {
       return line(worker.workerId(), lastSeen(worker), "", StatusTone.DANGER, word);
     }
     RunProgress run = worker.run();

@@ -36,7 +36,7 @@ record RunChartFlags(Translations texts) {
       Instant at = attempt.startedAt();
       if (from != null && at != null) {
         if (before != null) {
-          boolean lost = before.outcome().equals("LOST");
+          boolean lost = before.wasLost();
           String key = lost ? "run.flag.lost" : "run.flag.resumed";
           String worker = before.worker() == null ? "" : before.worker();
           String text = texts.get(key, worker, attempt.number());

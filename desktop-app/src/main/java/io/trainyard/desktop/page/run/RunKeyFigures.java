@@ -218,7 +218,7 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
   }
 
   private KeyFigure attempt() {
-    long lost = run.attempts().stream().filter(a -> a.outcome().equals("LOST")).count();
+    long lost = run.attempts().stream().filter(AttemptView::wasLost).count();
     List<AttemptView> attempts = run.attempts();
     String worker = attempts.isEmpty() ? null : attempts.get(attempts.size() - 1).worker();
     String caption =

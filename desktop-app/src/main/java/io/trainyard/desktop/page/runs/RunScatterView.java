@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartItems;
 import io.trainyard.desktop.chart.ChartItems.Item;
@@ -85,7 +86,7 @@ final class RunScatterView extends VBox {
 
   private static @Nullable String usual(List<RunSetting> settings) {
     return settings.stream()
-        .filter(one -> one.id().equals("learningRate"))
+        .filter(one -> one.id().equals(HyperparameterCatalog.LEARNING_RATE.key()))
         .findFirst()
         .or(() -> settings.stream().findFirst())
         .map(RunSetting::label)

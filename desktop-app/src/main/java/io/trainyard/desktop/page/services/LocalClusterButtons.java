@@ -5,6 +5,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class LocalClusterButtons {
     List<ServiceStatus> all =
         now == null
             ? List.of()
-            : now.services().stream().filter(s -> s.kind().equals("worker")).toList();
+            : now.services().stream().filter(s -> s.kind() == ServiceKind.WORKER).toList();
     if (all.size() > 1) {
       for (ServiceStatus worker : all) {
         String title = texts.get("services.removeWorker", worker.name());

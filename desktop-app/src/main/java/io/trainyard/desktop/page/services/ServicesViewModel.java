@@ -10,8 +10,10 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ record ServicesViewModel(
 
   List<ServiceSummary> masters() {
     ClusterView view = snapshot.cluster();
-    List<ServiceStatus> known = localServices("master");
+    List<ServiceStatus> known = localServices(ServiceKind.MASTER);
     if (view != null && known.isEmpty()) {
       Health health = view.health();
       return List.of(
@@ -53,13 +55,13 @@ record ServicesViewModel(
   /** Kafka, Cassandra and Redis, with one entry per process if known. */
   List<ServiceSummary> stores() {
     List<ServiceSummary> nodes = new ArrayList<>();
-    for (String kind : List.of("kafka", "cassandra", "redis")) {
-      Optional<Health.Dependency> health = dependency(kind);
+    for (ServiceKind kind : List.of(ServiceKind.KAFKA, ServiceKind.CASSANDRA, ServiceKind.REDIS)) {
+      Optional<Health.Dependency> health = dependency(kind.label());
       List<ServiceStatus> known = localServices(kind);
       if (!known.isEmpty()) {
         known.forEach(service -> nodes.add(localService(service, health)));
       } else {
-        health.ifPresent(dependency -> nodes.addAll(remoteServices(dependency)));
+        health.ifPresent(dependency -> nodes.addAll(remoteServices(kind, dependency)));
       }
     }
     return nodes;
@@ -69,7 +71,7 @@ record ServicesViewModel(
   List<ServiceSummary> workers() {
     ClusterView view = snapshot.cluster();
     if (view == null) {
-      return localServices("worker").stream()
+      return localServices(ServiceKind.WORKER).stream()
           .map(service -> localService(service, Optional.empty()))
           .toList();
     }
@@ -78,17 +80,17 @@ record ServicesViewModel(
             view.workers().stream()
                 .map(worker -> stoppedWorker(worker).orElseGet(() -> worker(worker)))
                 .toList());
-    localServices("worker").stream()
+    localServices(ServiceKind.WORKER).stream()
         .filter(
             service -> view.workers().stream().noneMatch(w -> w.workerId().equals(service.name())))
         .forEach(service -> nodes.add(localService(service, Optional.empty())));
     return nodes;
   }
 
-  private List<ServiceStatus> localServices(String kind) {
+  private List<ServiceStatus> localServices(ServiceKind kind) {
     return localStatus == null
         ? List.of()
-        : localStatus.services().stream().filter(service -> service.kind().equals(kind)).toList();
+        : localStatus.services().stream().filter(service -> service.kind() == kind).toList();
   }
 
   private Optional<Health.Dependency> dependency(String name) {
@@ -118,10 +120,11 @@ record ServicesViewModel(
     return new ServiceSummary(
         service.name(),
         address,
-        fault.map(StatusTone::of).orElseGet(() -> tone(service)),
+        fault.map(StatusTone::of).orElseGet(() -> StatusTone.of(service.state())),
         fault
             .map(this::word)
-            .orElseGet(() -> texts.get("service." + service.state().toLowerCase(Locale.ROOT))),
+            .orElseGet(
+                () -> texts.get("service." + service.state().name().toLowerCase(Locale.ROOT))),
         facts);
   }
 
@@ -142,19 +145,10 @@ record ServicesViewModel(
     return texts.get("health." + state.name().toLowerCase(Locale.ROOT));
   }
 
-  private Optional<String> hitRate(String kind) {
-    return kind.equals("redis") && cacheHits.isPresent()
+  private Optional<String> hitRate(ServiceKind kind) {
+    return kind == ServiceKind.REDIS && cacheHits.isPresent()
         ? Optional.of(texts.get("services.hits", texts.formats().percent(cacheHits.getAsDouble())))
         : Optional.empty();
-  }
-
-  private static StatusTone tone(ServiceStatus service) {
-    return switch (service.state()) {
-      case "UP" -> StatusTone.SUCCESS;
-      case "STARTING", "STOPPING", "WAITING" -> StatusTone.WARNING;
-      case "DOWN" -> StatusTone.NEUTRAL;
-      default -> StatusTone.DANGER;
-    };
   }
 
   private Optional<Long> memory(String name) {
@@ -163,7 +157,7 @@ record ServicesViewModel(
   }
 
   /** Services of a remote cluster: one entry per Kafka broker, one for each other service. */
-  private List<ServiceSummary> remoteServices(Health.Dependency dependency) {
+  private List<ServiceSummary> remoteServices(ServiceKind kind, Health.Dependency dependency) {
     StatusTone tone = StatusTone.of(dependency.status());
     String word = word(dependency.status());
     Double millis = dependency.latencyMillis();
@@ -171,9 +165,9 @@ record ServicesViewModel(
     if (millis != null) {
       facts.add(texts.formats().millis(millis));
     }
-    hitRate(dependency.name()).ifPresent(facts::add);
+    hitRate(kind).ifPresent(facts::add);
     KafkaStatus kafka = snapshot.kafka();
-    if (dependency.name().equals("kafka") && kafka != null && !kafka.brokers().isEmpty()) {
+    if (kind == ServiceKind.KAFKA && kafka != null && !kafka.brokers().isEmpty()) {
       return kafka.brokers().stream()
           .map(
               broker ->
@@ -185,19 +179,19 @@ record ServicesViewModel(
 
   /** The supervisor knows earlier than the master that a worker has no process any more. */
   private Optional<ServiceSummary> stoppedWorker(WorkerView worker) {
-    return localServices("worker").stream()
+    return localServices(ServiceKind.WORKER).stream()
         .filter(service -> service.name().equals(worker.workerId()))
-        .filter(service -> !service.isUp() && !service.state().equals("SILENT"))
+        .filter(service -> !service.isUp() && service.state() != State.SILENT)
         .findFirst()
         .map(service -> localService(service, Optional.empty()));
   }
 
   private ServiceSummary worker(WorkerView worker) {
-    boolean up = worker.status().equals("UP");
+
     RunProgress run = worker.run();
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
     List<String> facts = new ArrayList<>();
-    if (!up) {
+    if (!worker.isUp()) {
       // Its last figures are old, and another worker may have its run.
       return new ServiceSummary(
           worker.workerId(),

@@ -57,7 +57,7 @@ record TrainingForecast(
     }
     Optional<WorkerView> free =
         view.workers().stream()
-            .filter(worker -> worker.status().equals("UP") && worker.freeSlots() > 0)
+            .filter(worker -> worker.isUp() && worker.freeSlots() > 0)
             .findFirst();
     if (free.isPresent() && view.queued() == 0) {
       return texts.get("training.will.start", free.get().workerId());

@@ -11,9 +11,11 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,9 @@ class ServicesViewModelTest {
             1,
             1,
             List.of(
-                worker("worker-1", "UP"), worker("worker-2", "STARTING"), worker("worker-3", "UP")),
+                worker("worker-1", State.UP),
+                worker("worker-2", State.STARTING),
+                worker("worker-3", State.UP)),
             Map.of(),
             null,
             null,
@@ -117,7 +121,8 @@ class ServicesViewModelTest {
 
   @Test
   void aFrozenServiceIsDownAlthoughItsProcessRuns() {
-    ServiceStatus running = new ServiceStatus("cassandra-1", "cassandra", 1L, "a", "UP", null, 0);
+    ServiceStatus running =
+        new ServiceStatus("cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.UP, null, 0);
 
     assertThat(stores(Health.State.DOWN, running)).containsExactly("cassandra-1 DANGER Down");
     assertThat(stores(Health.State.DEGRADED, running))
@@ -127,8 +132,10 @@ class ServicesViewModelTest {
 
   @Test
   void doesNotBlameEachOfSeveralProcessesForAProblemOfOne() {
-    ServiceStatus first = new ServiceStatus("cassandra-1", "cassandra", 1L, "a", "SILENT", null, 0);
-    ServiceStatus second = new ServiceStatus("cassandra-2", "cassandra", 2L, "b", "UP", null, 0);
+    ServiceStatus first =
+        new ServiceStatus("cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.SILENT, null, 0);
+    ServiceStatus second =
+        new ServiceStatus("cassandra-2", ServiceKind.CASSANDRA, 2L, "b", State.UP, null, 0);
 
     assertThat(stores(Health.State.DEGRADED, first, second))
         .containsExactly("cassandra-1 DANGER Unhealthy", "cassandra-2 SUCCESS Up");
@@ -138,7 +145,14 @@ class ServicesViewModelTest {
   void saysInTheLanguageOfTheWindowHowAProcessEnded() {
     ServiceStatus crashed =
         new ServiceStatus(
-            "redis", "redis", null, "a", "RESTARTING", "ended with exit code 3", 1, 3);
+            "redis",
+            ServiceKind.REDIS,
+            null,
+            "a",
+            State.RESTARTING,
+            "ended with exit code 3",
+            1,
+            3);
     ServicesViewModel model =
         new ServicesViewModel(
             new Translations(Language.GERMAN),
@@ -179,7 +193,7 @@ class ServicesViewModelTest {
         List.of());
   }
 
-  private static ServiceStatus worker(String name, String state) {
-    return new ServiceStatus(name, "worker", 1L, "a", state, null, 0);
+  private static ServiceStatus worker(String name, State state) {
+    return new ServiceStatus(name, ServiceKind.WORKER, 1L, "a", state, null, 0);
   }
 }

@@ -132,7 +132,7 @@ public final class ComposeCluster {
   private boolean isWorker(URI address) {
     try {
       WorkerView worker = client(List.of(address)).cluster().status();
-      return worker.status().equals("UP");
+      return worker.isUp();
     } catch (TrainyardException e) {
       // The worker has not started yet.
       return false;

@@ -9,11 +9,20 @@ import java.util.regex.Pattern;
  * One container of the cluster, as Docker describes it.
  *
  * @param service its name in docker-compose.yml
- * @param state UP, STARTING, UNHEALTHY, DONE (a one-shot container that succeeded) or DOWN
  * @param address where the host reaches it; empty if no port or several ports are published
  */
 public record ComposeContainer(
-    String service, String name, String state, String address, String detail) {
+    String service, String name, State state, String address, String detail) {
+  /** The names are part of the output of {@code status --json}. */
+  public enum State {
+    UP,
+    STARTING,
+    UNHEALTHY,
+    /** A one-shot container that succeeded. */
+    DONE,
+    DOWN
+  }
+
   /**
    * The output format for {@code docker ps} that {@link #parse} reads. The last label is the
    * address of a service whose port the proxy publishes.
@@ -45,18 +54,18 @@ public record ComposeContainer(
     return addresses.size() == 1 ? addresses.get(0) : "";
   }
 
-  private static String state(String state, String status) {
+  private static State state(String state, String status) {
     if (!"running".equals(state)) {
-      return "exited".equals(state) && status.startsWith("exited (0)") ? "DONE" : "DOWN";
+      return "exited".equals(state) && status.startsWith("exited (0)") ? State.DONE : State.DOWN;
     }
     if (status.contains("(unhealthy)")) {
-      return "UNHEALTHY";
+      return State.UNHEALTHY;
     }
-    return status.contains("(health: starting)") ? "STARTING" : "UP";
+    return status.contains("(health: starting)") ? State.STARTING : State.UP;
   }
 
   /** Whether the container is up or has completed its task. */
   public boolean isReady() {
-    return state.equals("UP") || state.equals("DONE");
+    return state == State.UP || state == State.DONE;
   }
 }

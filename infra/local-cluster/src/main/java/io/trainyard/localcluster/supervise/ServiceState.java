@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.supervise;
 
 import io.trainyard.localcluster.process.ServiceProcess;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,21 +37,21 @@ sealed interface ServiceState {
     return this instanceof Running running ? Optional.of(running.child()) : Optional.empty();
   }
 
-  /** The name that users and JSON see. */
-  default String label() {
+  /** What users and JSON see of it. */
+  default State reported() {
     if (this instanceof Waiting) {
-      return "WAITING";
+      return State.WAITING;
     } else if (this instanceof Starting) {
-      return "STARTING";
+      return State.STARTING;
     } else if (this instanceof Up) {
-      return "UP";
+      return State.UP;
     } else if (this instanceof Silent) {
-      return "SILENT";
+      return State.SILENT;
     } else if (this instanceof Restarting) {
-      return "RESTARTING";
+      return State.RESTARTING;
     } else if (this instanceof Stopping) {
-      return "STOPPING";
+      return State.STOPPING;
     }
-    return "DOWN";
+    return State.DOWN;
   }
 }

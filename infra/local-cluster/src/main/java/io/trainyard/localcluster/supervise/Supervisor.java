@@ -201,10 +201,10 @@ final class Supervisor {
     Long pid = state.process().map(ServiceProcess::pid).orElse(null);
     return new ServiceStatus(
         supervised.service().name(),
-        supervised.service().kind().label(),
+        supervised.service().kind(),
         pid,
         String.valueOf(addresses.get(supervised.service().name())),
-        state.label(),
+        state.reported(),
         state instanceof Restarting restarting ? restarting.why() : null,
         supervised.restarts(),
         state instanceof Restarting restarting ? restarting.exitCode() : null);

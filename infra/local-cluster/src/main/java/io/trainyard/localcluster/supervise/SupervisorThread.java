@@ -192,11 +192,11 @@ public final class SupervisorThread implements AutoCloseable {
 
   private void publish(Snapshot before, Snapshot now) {
     snapshot = now;
-    Map<String, String> states =
+    Map<String, ServiceStatus.State> states =
         before.services().stream()
             .collect(Collectors.toMap(ServiceStatus::name, ServiceStatus::state));
     for (ServiceStatus service : now.services()) {
-      if (!service.state().equals(states.get(service.name()))) {
+      if (service.state() != states.get(service.name())) {
         LOG.atInfo()
             .addKeyValue("service", service.name())
             .addKeyValue("state", service.state())

@@ -20,7 +20,8 @@ class ComposeContainerTest {
         "restarting|Restarting (1) 2 seconds ago|DOWN|false",
         "created|Created|DOWN|false",
       })
-  void derivesTheStateFromDockersStatus(String state, String status, String shown, boolean ready) {
+  void derivesTheStateFromDockersStatus(
+      String state, String status, ComposeContainer.State shown, boolean ready) {
     ComposeContainer container = parse("master", state, status, "");
 
     assertThat(container.state()).isEqualTo(shown);

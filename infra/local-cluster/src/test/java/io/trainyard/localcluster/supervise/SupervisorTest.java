@@ -9,6 +9,7 @@ import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.process.LaunchSpec;
+import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -59,7 +60,7 @@ class SupervisorTest {
     supervisor.start();
     ticks(3);
     assertThat(children.keySet()).containsExactlyInAnyOrder("kafka-1", "cassandra-1", "redis");
-    assertThat(state("master-1")).isEqualTo("WAITING");
+    assertThat(state("master-1")).isEqualTo(State.WAITING);
 
     readyServices.addAll(Set.of("kafka-1", "cassandra-1", "redis"));
     clock.move(Duration.ofMillis(100));
@@ -84,11 +85,11 @@ class SupervisorTest {
     supervisor.add(supervised(third), new ServiceEndpoints(Map.of(third, 7), Map.of()));
     ticks(3);
 
-    assertThat(state("worker-3")).isEqualTo("UP");
+    assertThat(state("worker-3")).isEqualTo(State.UP);
     assertThat(status("worker-3").address()).isEqualTo("http://127.0.0.1:7");
     assertThat(names()).containsSubsequence("worker-2", "worker-3", "kafka-1");
     supervisor.retire("worker-3");
-    assertThat(state("worker-3")).isEqualTo("STOPPING");
+    assertThat(state("worker-3")).isEqualTo(State.STOPPING);
     child("worker-3").die(0);
     ticks(1);
 
@@ -119,7 +120,7 @@ class SupervisorTest {
     FakeServiceProcess first = child("redis");
     first.die(137);
     ticks(1);
-    assertThat(state("redis")).isEqualTo("RESTARTING");
+    assertThat(state("redis")).isEqualTo(State.RESTARTING);
     assertThat(status("redis").why()).isEqualTo("ended with exit code 137");
     assertThat(status("redis").exitCode()).isEqualTo(137);
 
@@ -136,7 +137,7 @@ class SupervisorTest {
     supervisor.tick();
     clock.move(Duration.ofMillis(1900));
     supervisor.tick();
-    assertThat(state("redis")).isEqualTo("RESTARTING");
+    assertThat(state("redis")).isEqualTo(State.RESTARTING);
     clock.move(Duration.ofMillis(100));
     supervisor.tick();
     assertThat(status("redis").restarts()).isEqualTo(2);
@@ -251,14 +252,14 @@ class SupervisorTest {
       clock.move(Duration.ofSeconds(5));
       supervisor.tick();
     }
-    assertThat(state("kafka-1")).isEqualTo("SILENT");
+    assertThat(state("kafka-1")).isEqualTo(State.SILENT);
     assertThat(kafka.isAlive()).isTrue();
 
     readyServices.add("kafka-1");
     clock.move(Duration.ofSeconds(5));
     ticks(2);
 
-    assertThat(state("kafka-1")).isEqualTo("UP");
+    assertThat(state("kafka-1")).isEqualTo(State.UP);
   }
 
   @Test
@@ -294,7 +295,7 @@ class SupervisorTest {
     clock.move(Duration.ofMinutes(1));
     ticks(3);
 
-    assertThat(state("redis")).isEqualTo("DOWN");
+    assertThat(state("redis")).isEqualTo(State.DOWN);
     assertThat(children.values()).noneMatch(FakeServiceProcess::isAlive);
   }
 
@@ -304,12 +305,12 @@ class SupervisorTest {
     supervisor.stopService("redis");
     clock.move(Duration.ofMinutes(1));
     ticks(2);
-    assertThat(state("redis")).isEqualTo("DOWN");
+    assertThat(state("redis")).isEqualTo(State.DOWN);
 
     supervisor.startService("redis");
     ticks(3);
 
-    assertThat(state("redis")).isEqualTo("UP");
+    assertThat(state("redis")).isEqualTo(State.UP);
   }
 
   private void ready() {
@@ -329,7 +330,7 @@ class SupervisorTest {
     return Objects.requireNonNull(children.get(service), service);
   }
 
-  private String state(String service) {
+  private State state(String service) {
     return status(service).state();
   }
 

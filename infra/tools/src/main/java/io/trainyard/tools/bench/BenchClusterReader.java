@@ -21,7 +21,7 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
 
   BenchReport.Cluster cluster() {
     ClusterView view = client.cluster().view();
-    List<WorkerView> workers = view.workers().stream().filter(BenchClusterReader::isUp).toList();
+    List<WorkerView> workers = view.workers().stream().filter(WorkerView::isUp).toList();
     int slots = workers.stream().mapToInt(WorkerView::slots).sum();
     return new BenchReport.Cluster(
         view.version(), workers.size(), slots, view.queued() + view.running());
@@ -61,10 +61,6 @@ record BenchClusterReader(TrainyardClient client, Poller poller) {
   }
 
   private List<WorkerView> runningWorkers() {
-    return client.cluster().workers().workers().stream().filter(BenchClusterReader::isUp).toList();
-  }
-
-  private static boolean isUp(WorkerView worker) {
-    return worker.status().equals("UP");
+    return client.cluster().workers().workers().stream().filter(WorkerView::isUp).toList();
   }
 }

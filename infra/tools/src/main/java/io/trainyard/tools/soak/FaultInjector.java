@@ -2,6 +2,7 @@ package io.trainyard.tools.soak;
 
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Injects the planned faults and measures the recovery from each of them. For one thread. */
 final class FaultInjector {
-  private static final String WORKER = "worker";
 
   private final FaultPlan plan;
   private final SoakCluster cluster;
@@ -84,7 +84,7 @@ final class FaultInjector {
     double at = (nanos.getAsLong() - startedAt) / 1e9;
     commandOutput.notice(fault + " at " + Math.round(at) + " s");
     Optional<AffectedRun> run =
-        service.get().kind().equals(WORKER)
+        service.get().kind() == ServiceKind.WORKER
             ? AffectedRun.of(fault.service(), master.runs())
             : Optional.empty();
     CompletableFuture<Double> up = inject(fault, process.get());

@@ -131,8 +131,7 @@ final class SoakFinalChecks {
   private boolean slotsAreFree() {
     try {
       List<WorkerView> workers = master.cluster().workers().workers();
-      return workers.stream().filter(worker -> worker.status().equals("UP")).count()
-              == SoakCluster.TOPOLOGY.workers()
+      return workers.stream().filter(WorkerView::isUp).count() == SoakCluster.TOPOLOGY.workers()
           && workers.stream().allMatch(worker -> worker.freeSlots() == worker.slots());
     } catch (TrainyardException e) {
       return false;

@@ -1,5 +1,6 @@
 package io.trainyard.contract.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.RunProgress;
 import java.time.Instant;
@@ -71,5 +72,11 @@ public record WorkerView(
       @Nullable Instant lastSeen,
       @Nullable RunProgress run) {
     this(status, workerId, address, device, slots, freeSlots, partitions, lastSeen, run, null);
+  }
+
+  /** False if its heartbeats have stopped. */
+  @JsonIgnore
+  public boolean isUp() {
+    return status.equals("UP");
   }
 }

@@ -29,4 +29,13 @@ public record AttemptView(
     @Nullable Long resumedFrom,
     @Nullable Long lastIteration,
     @Nullable StreamPosition metrics,
-    @Nullable StreamPosition logs) {}
+    @Nullable StreamPosition logs) {
+  /** Whether it ended because its worker stopped answering. */
+  public boolean wasLost() {
+    return outcome.equals("LOST");
+  }
+
+  public boolean wasCancelled() {
+    return outcome.equals("CANCELLED");
+  }
+}
