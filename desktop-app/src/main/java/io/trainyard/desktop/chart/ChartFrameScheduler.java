@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * until a frame is drawn before it computes the next one. Thread-safe.
  */
 public final class ChartFrameScheduler implements AutoCloseable {
-  private final ChartFrameBuilder frameBuilder;
+
   private final Executor ui;
   private final Consumer<ChartFrame> screen;
   private final ScheduledExecutorService thread;
   private final AtomicBoolean drawing = new AtomicBoolean();
+  private volatile ChartFrameBuilder frameBuilder;
   private volatile List<ChartSeries> allSeries = List.of();
   private volatile @Nullable ChartFrameRequest request;
   // Used only by the background thread.
@@ -72,6 +73,11 @@ public final class ChartFrameScheduler implements AutoCloseable {
         scheduleFrame(framesPerSecond);
       }
     }
+  }
+
+  /** Applies from the next change of the series or the request on. */
+  void setScale(ValueAxisRange scale) {
+    frameBuilder = new ChartFrameBuilder(scale);
   }
 
   public void setSeries(List<ChartSeries> next) {

@@ -1,9 +1,10 @@
 package io.trainyard.desktop.chart;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An axis for one value of each item, such as one hyperparameter of all trials. Immutable.
@@ -14,6 +15,9 @@ import java.util.stream.IntStream;
  */
 public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<Tick> ticks) {
   private static final double LOGARITHMIC_FACTOR = 10;
+
+  /** Scores that are this many times as far from the best as the median need no room. */
+  private static final double OUTLIER = 4;
 
   /** A labelled value. */
   public record Tick(double value, String label) {}
@@ -58,16 +62,37 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
   }
 
   /**
-   * Labels the lower end, where the items with lower values are shown, too.
+   * An axis for scores. It leaves no room for very bad ones, so that the good ones can be told
+   * apart.
    *
-   * @param label text such as {@code ≤ 0.9}
+   * @param values at least one, the best first
    */
-  public ItemAxis withLowerEnd(String label) {
-    List<Tick> labelled = new ArrayList<>(List.of(new Tick(range.from(), label)));
-    ticks.stream()
-        .filter(tick -> position(tick.value()) >= ItemAxisTicks.MIN_DISTANCE)
-        .forEach(labelled::add);
-    return new ItemAxis(title, range, logarithmic, labelled);
+  public static ItemAxis ofScores(
+      String title, List<Double> values, DoubleFunction<String> format) {
+    double best = values.get(0);
+    double reach = OUTLIER * Math.abs(values.get(values.size() / 2) - best);
+    List<Double> shown =
+        values.stream().filter(value -> reach == 0 || Math.abs(value - best) <= reach).toList();
+    ItemAxis axis = ofNumbers(title, shown, format);
+    double end = shown.get(shown.size() - 1);
+    return shown.size() == values.size()
+        ? axis
+        : axis.withEnd(new Tick(end, (end < best ? "≤ " : "≥ ") + format.apply(end)));
+  }
+
+  /** Labels an end, where the items with values beyond it are shown, too. */
+  private ItemAxis withEnd(Tick end) {
+    Stream<Tick> others =
+        ticks.stream()
+            .filter(
+                tick ->
+                    Math.abs(position(tick.value()) - position(end.value()))
+                        >= ItemAxisTicks.MIN_DISTANCE);
+    List<Tick> all =
+        Stream.concat(Stream.of(end), others)
+            .sorted(Comparator.comparingDouble(Tick::value))
+            .toList();
+    return new ItemAxis(title, range, logarithmic, all);
   }
 
   /** Where a value is on the axis, from 0 to 1; in the middle if there is only one value. */

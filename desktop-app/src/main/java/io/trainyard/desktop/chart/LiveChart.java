@@ -4,6 +4,7 @@ import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.function.IntSupplier;
 import javafx.geometry.Insets;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +31,14 @@ public final class LiveChart extends Region implements AutoCloseable {
   private final SharedChartSettings settings;
   private final Translations texts;
   private final ActiveTheme activeTheme;
-  private final boolean hasLogarithm;
-  private final DoubleFunction<String> valueFormat;
+
   private final PlotArea plotArea;
   private final FlagLayer flagLayer;
   private final CursorLayer cursorLayer;
   private final ChartInputHandler inputHandler;
   private final Label hint = new Label();
   private final ChartFrameScheduler scheduler;
+  private Config config;
   private List<ChartSeries> allSeries = List.of();
   private List<ChartFlag> flags = List.of();
   private boolean active;
@@ -55,7 +57,18 @@ public final class LiveChart extends Region implements AutoCloseable {
       String hint,
       ValueAxisRange scale,
       DoubleFunction<String> valueFormat,
-      boolean hasLogarithm) {}
+      boolean hasLogarithm) {
+    /** A chart of scores, whose axis and format follow from their metric. */
+    public static Config of(ScoreTexts scores, String name, String hint) {
+      boolean share = scores.metric().isShare();
+      return new Config(
+          name,
+          hint,
+          share ? ValueAxisRange.SHARE : ValueAxisRange.FROM_ZERO,
+          scores::value,
+          !share);
+    }
+  }
 
   /**
    * Creates the chart.
@@ -73,24 +86,24 @@ public final class LiveChart extends Region implements AutoCloseable {
     this.settings = settings;
     this.texts = texts;
     this.activeTheme = activeTheme;
-    this.hasLogarithm = config.hasLogarithm();
-    this.valueFormat = config.valueFormat();
+    this.config = config;
     this.plotArea = new PlotArea(new ChartTheme(activeTheme), texts.language().locale());
     this.flagLayer = new FlagLayer(plotArea);
     this.cursorLayer = new CursorLayer(plotArea);
     this.inputHandler = new ChartInputHandler(settings, plotArea, cursorLayer);
     this.scheduler = new ChartFrameScheduler(config.scale(), ui, this::show, framesPerSecond);
-    build(config);
+    build();
+    configure(config);
     bind();
   }
 
-  private void build(Config config) {
+  private void build() {
     getStyleClass().add("chart-pane");
     setFocusTraversable(true);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-    setAccessibleText(config.name());
+
     setMinSize(MIN_WIDTH, MIN_HEIGHT);
-    hint.setText(config.hint());
+
     hint.getStyleClass().add("chart-hint");
     hint.setWrapText(true);
     // Without a frame, there is nothing but the hint to show.
@@ -108,6 +121,20 @@ public final class LiveChart extends Region implements AutoCloseable {
     settings.allSeries().addListener((p, before, now) -> requestFrame());
     settings.cursor().addListener((p, before, now) -> updateCursor());
     activeTheme.theme().addListener((p, before, now) -> plotArea.restyle());
+  }
+
+  /** Call it before {@link #setSeries} if the next series measure something else. */
+  public void configure(Config next) {
+    config = next;
+    setAccessibleText(next.name());
+    hint.setText(next.hint());
+    scheduler.setScale(next.scale());
+  }
+
+  /** Makes a heading follow the name of the chart. */
+  public <T extends Labeled> T titling(T heading) {
+    heading.textProperty().bind(accessibleTextProperty());
+    return heading;
   }
 
   public void setSeries(List<ChartSeries> next) {
@@ -143,7 +170,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     return new ChartFrameRequest(
         settings.axis().get(),
         settings.smoothing().get(),
-        hasLogarithm && settings.logarithmic().get(),
+        config.hasLogarithm() && settings.logarithmic().get(),
         settings.zoom().get(),
         settings.axis().get() == Axis.ITERATION ? settings.expectedEnd().get() : Double.NaN,
         (int) Math.round(plotArea.width()),
@@ -189,7 +216,7 @@ public final class LiveChart extends Region implements AutoCloseable {
         readings.add(
             new Reading(
                 series.name(),
-                valueFormat.apply(point.value()),
+                config.valueFormat().apply(point.value()),
                 activeTheme.palette().series(series.colour())));
       }
     }

@@ -33,7 +33,7 @@ public final class ScatterChart extends ItemChart {
     if (xIndex >= last || item.values().get(xIndex).isNaN() || item.values().get(last).isNaN()) {
       return List.of();
     }
-    return List.of(new Point2D(items().position(item, xIndex), items().result(item)));
+    return List.of(new Point2D(items().position(item, xIndex), items().position(item, last)));
   }
 
   @Override

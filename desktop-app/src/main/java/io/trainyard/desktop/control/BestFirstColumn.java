@@ -6,7 +6,7 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 
 /**
- * Sorts a column whose best values are the highest ones. The first click on its heading shows the
+ * Sorts a column whose order ascends to the best values. The first click on its heading shows the
  * best rows, and the second the worst. A table would end the sorting with the second click, because
  * it begins with ascending values. Use it on the JavaFX thread.
  */

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.shell.UserNotifications.Action;
@@ -14,6 +15,7 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,8 +75,9 @@ final class RunEndNotifications {
         run.state() == RunState.FAILED || DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
     String text = explained ? ReasonTexts.sentence(texts, run) : "";
     if (run.state() == RunState.SUCCEEDED && result != null) {
-      String accuracy = texts.formats().accuracy(result.testAccuracy());
-      text = texts.get(guessing ? "shell.ended.oneClass" : "shell.ended.accuracy", accuracy);
+      ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
+      String tested = scores.get("test") + " " + scores.value(result.testScore());
+      text = guessing ? texts.get("shell.ended.oneClass", tested) : tested;
     }
     Action open =
         new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId()));
@@ -117,17 +120,12 @@ final class RunEndNotifications {
   private static Optional<RunView> best(List<RunView> runs) {
     return runs.stream()
         .filter(run -> run.result() != null)
-        .max(Comparator.comparingDouble(RunEndNotifications::accuracy));
-  }
-
-  private static double accuracy(RunView run) {
-    RunResult result = run.result();
-    return result == null ? -1 : result.testAccuracy();
+        .min(Comparator.comparing(RunView::testScore, Score.BEST_FIRST));
   }
 
   private String bestText(RunView run) {
-    String accuracy = texts.formats().accuracy(accuracy(run));
-    return texts.get("shell.ended.best", accuracy, RunTexts.name(run));
+    ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
+    return scores.get("best", scores.value(run.testScore()), RunTexts.name(run));
   }
 
   /** Compares the runs that succeeded, if their number allows it. */

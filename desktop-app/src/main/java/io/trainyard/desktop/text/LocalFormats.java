@@ -54,11 +54,6 @@ public final class LocalFormats {
     return fixed(loss, size < 10 ? 3 : 1);
   }
 
-  /** An accuracy from 0 to 1 with four decimals. */
-  public String accuracy(double accuracy) {
-    return fixed(accuracy, 4);
-  }
-
   /** A fraction from 0 to 1 as a percentage without decimals. */
   public String percent(double share) {
     return texts.get("format.percent", integer(Math.round(share * 100)));

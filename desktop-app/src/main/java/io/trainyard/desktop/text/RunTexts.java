@@ -92,7 +92,7 @@ public final class RunTexts {
     if (checkpoint == null) {
       return 0;
     }
-    boolean atEnd = checkpoint.validationAccuracy() != null;
+    boolean atEnd = checkpoint.validationScore() != null;
     double epochs = atEnd ? checkpoint.epoch() : checkpoint.epoch() - 1;
     return Math.min(1, epochs / run.hyperparameters().epochs());
   }

@@ -44,7 +44,7 @@ class ItemAxisTest {
 
   @Test
   void showsValuesBelowTheRangeAtItsLabelledEnd() {
-    ItemAxis axis = axis(0.9, 0.91, 0.95, 1).withLowerEnd("≤ 0.9");
+    ItemAxis axis = ItemAxis.ofScores("", List.of(1.0, 0.95, 0.91, 0.9, 0.1), Double::toString);
 
     assertThat(axis.position(0.1)).isZero();
     assertThat(labels(axis)).containsExactly("≤ 0.9", "0.91", "0.95", "1.0");

@@ -2,26 +2,22 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.chart.ChartSeries;
 import io.trainyard.desktop.chart.LiveChart;
-import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.SharedChartSettings;
-import io.trainyard.desktop.chart.ValueAxisRange;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.run.ChartFactory;
 import io.trainyard.desktop.page.run.ChartPreferences;
-import io.trainyard.desktop.page.run.RunTelemetry;
+import io.trainyard.desktop.page.run.ComparisonCharts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
-import java.util.function.DoubleFunction;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -53,8 +49,7 @@ public final class ComparePage implements SelectedRunsPage {
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final ChartFactory factory;
   private final ChartPreferences chartPreferences;
-  private final LiveChart loss;
-  private final LiveChart accuracy;
+  private final ComparisonCharts curves;
   private final FlowPane runChips = new FlowPane();
   private final Label hint = new Label();
   private final CompareTable table;
@@ -70,26 +65,13 @@ public final class ComparePage implements SelectedRunsPage {
     this.factory = new ChartFactory(context, chartSettings);
     this.chartPreferences =
         new ChartPreferences(context.preferences(), "compare.view", chartSettings);
-    this.loss = chart("trainLoss", ValueAxisRange.FROM_ZERO, texts.formats()::loss, true);
-    this.accuracy =
-        chart("validationAccuracy", ValueAxisRange.SHARE, texts.formats()::accuracy, false);
+    this.curves = ComparisonCharts.of(factory, texts.get("compare.empty"));
     this.table = new CompareTable(texts, context.activeTheme());
     this.tableScroll = new ScrollPane(table);
     title.set(texts.get("compare.title"));
     build();
     bind();
     refresh();
-  }
-
-  private LiveChart chart(
-      String key, ValueAxisRange scale, DoubleFunction<String> format, boolean hasLogarithm) {
-    return factory.chart(
-        new LiveChart.Config(
-            texts.get("compare.figure." + key),
-            texts.get("compare.empty"),
-            scale,
-            format,
-            hasLogarithm));
   }
 
   private void build() {
@@ -101,9 +83,7 @@ public final class ComparePage implements SelectedRunsPage {
     tableScroll.setFitToWidth(true);
     tableScroll.getStyleClass().add("facts-pane");
     HBox charts =
-        new HBox(
-            card("trainLoss", loss, factory.buttons().toArray(Node[]::new)),
-            card("validationAccuracy", accuracy));
+        new HBox(card(curves.loss(), factory.buttons().toArray(Node[]::new)), card(curves.score()));
     charts.getStyleClass().add("run-columns");
     charts.setPrefHeight(440);
     charts.setMinHeight(200);
@@ -132,8 +112,9 @@ public final class ComparePage implements SelectedRunsPage {
         .forEach(page.getStylesheets()::add);
   }
 
-  private Node card(String key, LiveChart chart, Node... tools) {
-    PanelCard card = new PanelCard(texts.get("compare.figure." + key)).tools(tools).body(chart);
+  private Node card(LiveChart chart, Node... tools) {
+    PanelCard card =
+        new PanelCard(chart.titling(LabelFactory.of("", "card-title"))).tools(tools).body(chart);
     card.setPrefWidth(400);
     HBox.setHgrow(card, Priority.ALWAYS);
     return card;
@@ -148,19 +129,8 @@ public final class ComparePage implements SelectedRunsPage {
   private void refresh() {
     List<ComparedRun> runs = List.copyOf(viewModel.runs());
     runChips.getChildren().setAll(runs.stream().map(this::chip).toList());
-    loss.setSeries(traces(runs, RunTelemetry::trainingLoss, true));
-    accuracy.setSeries(traces(runs, RunTelemetry::validationAccuracy, false));
+    curves.show(runs.stream().map(ComparedRun::curves).toList());
     showComparison(viewModel.comparison().get());
-  }
-
-  private static List<ChartSeries> traces(
-      List<ComparedRun> runs, Function<RunTelemetry, PointSeries> which, boolean smoothed) {
-    return runs.stream()
-        .map(
-            run ->
-                new ChartSeries(
-                    run.label(), run.colour(), which.apply(run.data()), smoothed, run.origin()))
-        .toList();
   }
 
   private Node chip(ComparedRun run) {
@@ -236,22 +206,19 @@ public final class ComparePage implements SelectedRunsPage {
 
   @Override
   public void onShown() {
-    loss.setActive(true);
-    accuracy.setActive(true);
+    curves.setActive(true);
   }
 
   @Override
   public void onHidden() {
-    loss.setActive(false);
-    accuracy.setActive(false);
+    curves.setActive(false);
     chartPreferences.save();
   }
 
   @Override
   public void close() {
     chartPreferences.save();
-    loss.close();
-    accuracy.close();
+    curves.close();
     viewModel.close();
   }
 }

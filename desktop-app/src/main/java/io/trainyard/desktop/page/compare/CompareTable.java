@@ -6,10 +6,13 @@ import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.time.Duration;
@@ -58,7 +61,14 @@ final class CompareTable extends GridPane {
     columns(comparison.outcomes().size());
     heads(comparison, runs);
     LocalFormats formats = texts.formats();
-    single(comparison, "testAccuracy", Outcome::testAccuracy, formats::accuracy);
+    List<ScoreMetric> metrics =
+        comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();
+    for (ScoreMetric metric : metrics) {
+      test(
+          comparison,
+          metric,
+          o -> o.scoreMetric() == metric ? of(o.testScore(), Score::value) : null);
+    }
     comparison.differing().forEach(setting -> setting(setting, cluster));
     if (comparison.differing().isEmpty()) {
       Label same = new Label(texts.get("compare.same"));
@@ -70,10 +80,12 @@ final class CompareTable extends GridPane {
           texts.get("compare.stopped"),
           comparison.outcomes().stream().map(outcome -> stop(outcome.stoppedAfter())).toList());
     }
-    single(comparison, "testLoss", Outcome::testLoss, formats::loss);
-    curve(comparison, "validationAccuracy", Outcome::validationAccuracy, formats::accuracy);
-    curve(comparison, "validationLoss", Outcome::validationLoss, formats::loss);
-    curve(comparison, "trainLoss", Outcome::trainLoss, formats::loss);
+    test(comparison, ScoreMetric.LOSS, Outcome::testLoss);
+    for (ScoreMetric metric : metrics) {
+      validation(comparison, metric, o -> o.scoreMetric() == metric ? o.validationScores() : null);
+    }
+    validation(comparison, ScoreMetric.LOSS, Outcome::validationLoss);
+    curve(comparison, texts.get("compare.figure.trainLoss"), Outcome::trainLoss, formats::loss);
     single(comparison, "speed", Outcome::imagesPerSecond, v -> formats.integer(Math.round(v)));
     single(
         comparison,
@@ -153,27 +165,29 @@ final class CompareTable extends GridPane {
     row++;
   }
 
+  private void test(
+      Comparison comparison, ScoreMetric metric, Function<Outcome, @Nullable Double> value) {
+    ScoreTexts scores = new ScoreTexts(texts, metric);
+    row(comparison, scores.get("test"), value, scores::value);
+  }
+
+  private void validation(
+      Comparison comparison, ScoreMetric metric, Function<Outcome, @Nullable Curve> curve) {
+    ScoreTexts scores = new ScoreTexts(texts, metric);
+    curve(comparison, scores.get("validation"), curve, scores::value);
+  }
+
   private void curve(
       Comparison comparison,
-      String key,
+      String name,
       Function<Outcome, @Nullable Curve> curve,
       DoubleFunction<String> format) {
-    curveRow(comparison, key, "best", o -> of(curve.apply(o), Curve::best), format);
-    curveRow(comparison, key, "last", o -> of(curve.apply(o), Curve::last), format);
+    row(comparison, texts.get("compare.best", name), o -> of(curve.apply(o), Curve::best), format);
+    row(comparison, texts.get("compare.last", name), o -> of(curve.apply(o), Curve::last), format);
   }
 
-  private static @Nullable Double of(@Nullable Curve curve, Function<Curve, Double> which) {
-    return curve == null ? null : which.apply(curve);
-  }
-
-  private void curveRow(
-      Comparison comparison,
-      String key,
-      String which,
-      Function<Outcome, @Nullable Double> value,
-      DoubleFunction<String> format) {
-    String figure = texts.get("compare.figure." + key);
-    row(comparison, texts.get("compare." + which, figure), value, format);
+  private static <T> @Nullable Double of(@Nullable T result, Function<T, Double> which) {
+    return result == null ? null : which.apply(result);
   }
 
   private void single(

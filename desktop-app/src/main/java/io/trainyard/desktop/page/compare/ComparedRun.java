@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
+import io.trainyard.desktop.page.run.ComparisonCharts;
 import io.trainyard.desktop.page.run.RunTelemetry;
 import io.trainyard.desktop.text.RunTexts;
 
@@ -22,8 +23,7 @@ record ComparedRun(RunView run, int colour, RunTelemetry data, Feed feed) {
     return RunTexts.name(run);
   }
 
-  /** Start time in epoch milliseconds; submission time before the start. */
-  long origin() {
-    return (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
+  ComparisonCharts.Curves curves() {
+    return new ComparisonCharts.Curves(run, colour, data.trainingLoss(), data.validationScore());
   }
 }

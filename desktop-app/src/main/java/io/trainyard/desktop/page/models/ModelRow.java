@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the run, or a name made from model type and id
  * @param modelId the id of the model file; null during training
- * @param accuracy on the test split, 0 to 1; null during training
+ * @param score on the test split; null during training
  * @param bytes size of the model file; 0 during training
  * @param checkpointIteration iteration of the newest checkpoint; 0 for a finished model
  * @param epoch the current epoch; the last one of a finished model
@@ -32,7 +33,7 @@ record ModelRow(
     String dataset,
     String datasetId,
     @Nullable String modelId,
-    @Nullable Double accuracy,
+    @Nullable Score score,
     long bytes,
     long checkpointIteration,
     int epoch,
@@ -71,7 +72,7 @@ record ModelRow(
         datasets.of(model.dataset(), model.datasetId()),
         model.datasetId(),
         model.id(),
-        model.testAccuracy(),
+        model.testScore(),
         model.bytes(),
         0,
         model.epochs(),

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.BestFirstColumn;
 import io.trainyard.desktop.control.ColumnHeadings;
 import io.trainyard.desktop.control.EmptyStatePanel;
@@ -7,10 +8,10 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Clock;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import javafx.beans.Observable;
@@ -31,19 +32,9 @@ final class ModelsTable extends TableView<ModelRow> {
   private static final double MIN_HEIGHT = 158;
 
   private static final double PREF_HEIGHT = 200;
-  private static final double MIN_COLUMN_WIDTH = 96;
 
-  /** Enough for most names of datasets, and for the title in each language. */
-  private static final Map<String, Double> MIN_WIDTHS =
-      Map.of(
-          "models.column.model",
-          140.0,
-          "models.column.dataset",
-          100.0,
-          "models.column.accuracy",
-          118.0,
-          "models.column.made",
-          84.0);
+  /** Enough for a size or an age in each language. */
+  private static final double MIN_NUMBER_WIDTH = 84;
 
   /** Enough for the state of a model in training, in each language. */
   private static final double MIN_LABELS_WIDTH = 98;
@@ -66,13 +57,11 @@ final class ModelsTable extends TableView<ModelRow> {
     viewModel.loaded().addListener((listed, before, now) -> showEmpty());
     showEmpty();
     getColumns().add(tryColumn());
-    getColumns().add(text("models.column.model", 170, ModelRow::name, "strong"));
-    getColumns().add(text("models.column.kind", 60, row -> row.kind().name()));
-    getColumns().add(text("models.column.dataset", 170, ModelRow::dataset));
-    TableColumn<ModelRow, ModelRow> accuracy =
-        number(
-            "models.column.accuracy", 118, this::accuracy, ModelsTable::sortableAccuracy, "number");
-    getColumns().add(accuracy);
+    getColumns().add(column(texts.get("models.column.model"), 170, 140, ModelRow::name, "strong"));
+    getColumns().add(column(texts.get("models.column.kind"), 60, 60, row -> row.kind().name()));
+    getColumns().add(column(texts.get("models.column.dataset"), 170, 100, ModelRow::dataset));
+    TableColumn<ModelRow, ModelRow> score = scoreColumn();
+    getColumns().add(score);
     getColumns().add(number("models.column.size", 74, this::size, ModelRow::bytes, "number"));
     getColumns().add(labelsColumn());
     getColumns()
@@ -84,7 +73,7 @@ final class ModelsTable extends TableView<ModelRow> {
                 row -> -row.createdAt().toEpochMilli(),
                 "number",
                 "muted"));
-    BestFirstColumn.enable(this, accuracy);
+    BestFirstColumn.enable(this, score);
     viewModel.selected().addListener((Observable change) -> refresh());
   }
 
@@ -98,12 +87,13 @@ final class ModelsTable extends TableView<ModelRow> {
             : LabelFactory.muted(texts.get("models.awaited")));
   }
 
-  private String accuracy(ModelRow row) {
-    return row.accuracy() == null ? LocalFormats.NONE : texts.formats().accuracy(row.accuracy());
-  }
-
-  private static double sortableAccuracy(ModelRow row) {
-    return row.accuracy() == null ? Double.NEGATIVE_INFINITY : row.accuracy();
+  private TableColumn<ModelRow, ModelRow> scoreColumn() {
+    ScoreTexts scores = ScoreTexts.usual(texts);
+    TableColumn<ModelRow, ModelRow> column =
+        column(scores.get("test"), 118, 118, row -> scores.value(row.score()), "number");
+    column.setComparator(Comparator.comparing(ModelRow::score, Score.BEST_FIRST).reversed());
+    column.getStyleClass().add("right");
+    return column;
   }
 
   private String size(ModelRow row) {
@@ -121,17 +111,22 @@ final class ModelsTable extends TableView<ModelRow> {
       Function<ModelRow, String> text,
       ToDoubleFunction<ModelRow> value,
       String... styles) {
-    TableColumn<ModelRow, ModelRow> column = text(key, width, text, styles);
+    TableColumn<ModelRow, ModelRow> column =
+        column(texts.get(key), width, Math.min(width, MIN_NUMBER_WIDTH), text, styles);
     column.setComparator(Comparator.comparingDouble(value));
     column.getStyleClass().add("right");
     return column;
   }
 
-  private TableColumn<ModelRow, ModelRow> text(
-      String key, double width, Function<ModelRow, String> text, String... styles) {
-    TableColumn<ModelRow, ModelRow> column = new TableColumn<>(texts.get(key));
+  private static TableColumn<ModelRow, ModelRow> column(
+      String title,
+      double width,
+      double minWidth,
+      Function<ModelRow, String> text,
+      String... styles) {
+    TableColumn<ModelRow, ModelRow> column = new TableColumn<>(title);
     column.setPrefWidth(width);
-    column.setMinWidth(Math.min(width, MIN_WIDTHS.getOrDefault(key, MIN_COLUMN_WIDTH)));
+    column.setMinWidth(minWidth);
     ColumnHeadings.showInFull(column);
     column.setComparator(Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER));
     column.setCellValueFactory(row -> new SimpleObjectProperty<>(row.getValue()));

@@ -2,11 +2,13 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.models.PredictionViewModel.DetailsFailure;
 import io.trainyard.desktop.text.ClassAccuracyTexts;
 import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +73,16 @@ final class PredictionCard extends VBox {
   private void showModel() {
     ModelRow row = prediction.row().get();
     name.setText(row.name());
-    Double accuracy = row.accuracy();
+    Score score = row.score();
     description.setText(
-        accuracy == null
+        score == null
             ? texts.get("models.learning", row.kind().name(), row.epoch(), row.epochs())
-            : texts.get("models.finished", row.kind().name(), texts.formats().accuracy(accuracy)));
+            : texts.get("models.finished", row.kind().name(), tested(score)));
+  }
+
+  private String tested(Score score) {
+    ScoreTexts scores = new ScoreTexts(texts, score.metric());
+    return scores.get("testOf", scores.value(score));
   }
 
   private void showState() {

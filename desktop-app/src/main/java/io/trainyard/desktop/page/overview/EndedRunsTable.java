@@ -9,6 +9,7 @@ import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.page.runs.RunEntryTexts;
 import io.trainyard.desktop.page.runs.RunGroup;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +66,7 @@ final class EndedRunsTable {
       texts.get("overview.column.run"),
       texts.get("overview.column.model"),
       texts.get("overview.column.dataset"),
-      texts.get("overview.column.accuracy"),
+      ScoreTexts.usual(texts).get("test"),
       texts.get("overview.column.took"),
       texts.get("overview.column.state"),
       ""
@@ -82,14 +83,14 @@ final class EndedRunsTable {
   private void line(int row, RunEntry entry) {
     LocalFormats formats = texts.formats();
     RunView run = entry.run();
-    var result = run.result();
+
     Instant now = context.clock().instant();
     grid.add(name(entry), 0, row);
     grid.add(whole(new Label(run.model().name())), 1, row);
     String dataset = context.connection().snapshot().get().datasets().of(run);
     grid.add(new Label(dataset), 2, row);
-    String accuracy = result == null ? LocalFormats.NONE : formats.accuracy(result.testAccuracy());
-    grid.add(whole(new Label(accuracy)), 3, row);
+
+    grid.add(whole(new Label(ScoreTexts.usual(texts).value(run.testScore()))), 3, row);
     String took = entryTexts.duration(entry, now).map(formats::duration).orElse(LocalFormats.NONE);
     grid.add(whole(new Label(took)), 4, row);
     StatePill state = new StatePill();

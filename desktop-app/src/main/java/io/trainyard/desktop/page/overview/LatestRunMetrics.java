@@ -17,7 +17,7 @@ final class LatestRunMetrics implements FeedListener {
   private static final int CURVE_VALUES = 120;
 
   private final PointSeries losses = new PointSeries(MAX_LOSSES);
-  private double accuracy = Double.NaN;
+  private double score = Double.NaN;
   private double imagesPerSecond = Double.NaN;
   private double progress = Double.NaN;
 
@@ -30,8 +30,8 @@ final class LatestRunMetrics implements FeedListener {
         add(iteration, usualLosses[next++]);
         imagesPerSecond = iteration.imagesPerSecond();
         progress = (double) iteration.iteration() / Math.max(1, iteration.totalIterations());
-      } else if (point instanceof Metric.Epoch epoch && epoch.validationAccuracy() != null) {
-        accuracy = epoch.validationAccuracy();
+      } else if (point instanceof Metric.Epoch epoch && epoch.validationScore() != null) {
+        score = epoch.validationScore().value();
       }
     }
   }
@@ -56,7 +56,7 @@ final class LatestRunMetrics implements FeedListener {
   @Override
   public synchronized void reset() {
     losses.clear();
-    accuracy = Double.NaN;
+    score = Double.NaN;
     imagesPerSecond = Double.NaN;
     progress = Double.NaN;
   }
@@ -93,9 +93,9 @@ final class LatestRunMetrics implements FeedListener {
     return last == null ? Double.NaN : last.value();
   }
 
-  /** Validation accuracy of the latest epoch; NaN before the first. */
-  synchronized double accuracy() {
-    return accuracy;
+  /** Validation score of the latest epoch; NaN before the first. */
+  synchronized double score() {
+    return score;
   }
 
   synchronized double imagesPerSecond() {

@@ -14,6 +14,7 @@ import io.trainyard.desktop.live.LiveFeeds;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -36,7 +37,7 @@ final class RunCard extends VBox {
   private final Sparkline curve = new Sparkline();
   private final ProgressMeter meter = new ProgressMeter();
   private final KeyFigureLabel loss;
-  private final KeyFigureLabel accuracy;
+  private final KeyFigureLabel score;
   private final KeyFigureLabel speed;
   private final KeyFigureLabel progress = new KeyFigureLabel("").alignRight();
   private RunView run;
@@ -46,7 +47,7 @@ final class RunCard extends VBox {
     this.texts = context.texts();
     this.run = run;
     this.loss = new KeyFigureLabel(texts.get("overview.loss"));
-    this.accuracy = new KeyFigureLabel(texts.get("overview.accuracy"));
+    this.score = new KeyFigureLabel(new ScoreTexts(texts, run.scoreMetric()).get("word"));
     this.speed = new KeyFigureLabel(texts.get("overview.speed"));
     this.feed = context.live().follow(run.runId(), metrics);
     build();
@@ -62,10 +63,10 @@ final class RunCard extends VBox {
     HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
     curve.setPrefHeight(CURVE_HEIGHT);
     curve.setMinHeight(CURVE_HEIGHT);
-    for (KeyFigureLabel keyFigureLabel : List.of(loss, accuracy, speed)) {
+    for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
       keyFigureLabel.setMinWidth(FIGURE_WIDTH);
     }
-    HBox figures = new HBox(8, loss, accuracy, speed, LabelFactory.spacer(), progress);
+    HBox figures = new HBox(8, loss, score, speed, LabelFactory.spacer(), progress);
     getChildren().addAll(head, curve, meter, figures);
     HBox.setHgrow(this, Priority.ALWAYS);
     setPrefWidth(320);
@@ -94,7 +95,7 @@ final class RunCard extends VBox {
     // The metrics of a long run need a moment to load.
     RunProgress reported = run.progress();
     loss.show(formats.loss(firstKnown(metrics.loss(), reported == null ? null : reported.loss())));
-    accuracy.show(formats.fixed(metrics.accuracy(), 3));
+    score.show(new ScoreTexts(texts, run.scoreMetric()).shortValue(metrics.score()));
     Double reportedSpeed = reported == null ? null : reported.imagesPerSecond();
     double images =
         run.state() == RunState.RUNNING

@@ -1,8 +1,10 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Pos;
@@ -49,7 +51,8 @@ final class ClassAccuracyView extends ScrollPane {
     ProgressMeter meter = new ProgressMeter();
     meter.show(one.accuracy());
     HBox.setHgrow(meter, Priority.ALWAYS);
-    Label accuracy = LabelFactory.of(texts.formats().accuracy(one.accuracy()), "mono");
+    Label accuracy =
+        LabelFactory.of(new ScoreTexts(texts, ScoreMetric.ACCURACY).value(one.accuracy()), "mono");
     accuracy.setMinWidth(Region.USE_PREF_SIZE);
     Label items =
         one.isNeverPredicted()

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.chart.ChartLegend;
 import io.trainyard.desktop.chart.ChartSeries;
@@ -11,9 +12,9 @@ import io.trainyard.desktop.chart.ValueAxisRange;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import java.util.function.DoubleFunction;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
@@ -23,8 +24,8 @@ import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The charts of a run: the loss, and beside it the accuracy, the speed, or what the worker uses.
- * Use it on the JavaFX thread.
+ * The charts of a run: the loss, and beside it the score, the speed, or what the worker uses. Use
+ * it on the JavaFX thread.
  */
 final class RunChartsView extends HBox implements AutoCloseable {
   private static final int TRAINING = 0;
@@ -42,7 +43,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
   private final SharedChartSettings chartSettings;
   private final ChartFactory factory;
   private final LiveChart loss;
-  private final LiveChart accuracy;
+  private final LiveChart score;
   private final LiveChart throughput;
   private final LiveChart processor;
   private final LiveChart memory;
@@ -54,11 +55,11 @@ final class RunChartsView extends HBox implements AutoCloseable {
     this.texts = context.texts();
     this.chartSettings = chartSettings;
     this.factory = new ChartFactory(context, chartSettings);
-    this.loss = chart("loss", ValueAxisRange.FROM_ZERO, texts.formats()::loss, true);
-    this.accuracy = chart("accuracy", ValueAxisRange.SHARE, texts.formats()::accuracy, false);
-    this.throughput = chart("throughput", ValueAxisRange.FROM_ZERO, this::whole, false);
-    this.processor = chart("cpu", ValueAxisRange.FROM_ZERO, this::whole, false);
-    this.memory = chart("memory", ValueAxisRange.FROM_ZERO, this::whole, false);
+    this.loss = factory.chart(config(new ScoreTexts(texts, ScoreMetric.LOSS)));
+    this.score = factory.chart(config(ScoreTexts.usual(texts)));
+    this.throughput = chart("throughput");
+    this.processor = chart("cpu");
+    this.memory = chart("memory");
     getStyleClass().add("run-columns");
     for (PanelCard card : List.of(lossCard(), otherCard())) {
       setHgrow(card, Priority.ALWAYS);
@@ -67,26 +68,25 @@ final class RunChartsView extends HBox implements AutoCloseable {
     }
   }
 
-  private String whole(double value) {
-    return texts.formats().integer(Math.round(value));
+  private static LiveChart.Config config(ScoreTexts scores) {
+    return LiveChart.Config.of(scores, scores.get("name"), scores.get("empty"));
   }
 
-  private LiveChart chart(
-      String key, ValueAxisRange scale, DoubleFunction<String> format, boolean hasLogarithm) {
+  private LiveChart chart(String key) {
     return factory.chart(
         new LiveChart.Config(
             texts.get("run.chart." + key),
             texts.get("run.chart." + key + ".empty"),
-            scale,
-            format,
-            hasLogarithm));
+            ValueAxisRange.FROM_ZERO,
+            value -> texts.formats().integer(Math.round(value)),
+            false));
   }
 
   private PanelCard lossCard() {
     ChartLegend chartLegend = new ChartLegend(context.activeTheme());
     chartLegend.add(texts.get("run.curve.training"), TRAINING);
     chartLegend.add(texts.get("run.curve.validation"), VALIDATION);
-    return new PanelCard(texts.get("run.chart.loss"), chartLegend)
+    return new PanelCard(loss.titling(LabelFactory.of("", "card-title")), chartLegend)
         .tools(factory.buttons().toArray(Node[]::new))
         .body(loss);
   }
@@ -118,7 +118,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
     slider.visibleProperty().bind(card.widthProperty().greaterThan(VERY_NARROW));
     slider.managedProperty().bind(slider.visibleProperty());
     card.tools(name, slider);
-    choice.add(texts.get("run.chart.accuracy"), () -> select(card, accuracy));
+    score.titling(choice.add("", () -> select(card, score)));
     choice.add(texts.get("run.chart.throughput"), () -> select(card, throughput));
     choice.add(texts.get("run.chart.cpu"), () -> select(card, processor));
     choice.add(texts.get("run.chart.memory"), () -> select(card, memory));
@@ -132,20 +132,25 @@ final class RunChartsView extends HBox implements AutoCloseable {
     setActive(active);
   }
 
+  /** Second 0 of the time axis, in milliseconds since the epoch. */
+  static long origin(RunView run) {
+    return (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
+  }
+
   /** Switches to another run. */
   void show(RunTelemetry telemetry, RunView run) {
-    long origin = (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
+    long origin = origin(run);
     String training = texts.get("run.curve.training");
     String validation = texts.get("run.curve.validation");
     loss.setSeries(
         List.of(
             new ChartSeries(training, TRAINING, telemetry.trainingLoss(), true, origin),
             new ChartSeries(validation, VALIDATION, telemetry.validationLoss(), false, origin)));
-    accuracy.setSeries(
+    score.configure(config(new ScoreTexts(texts, run.scoreMetric())));
+    score.setSeries(
         List.of(
-            new ChartSeries(training, TRAINING, telemetry.trainingAccuracy(), true, origin),
-            new ChartSeries(
-                validation, VALIDATION, telemetry.validationAccuracy(), false, origin)));
+            new ChartSeries(training, TRAINING, telemetry.trainingScore(), true, origin),
+            new ChartSeries(validation, VALIDATION, telemetry.validationScore(), false, origin)));
     showOne(throughput, "run.curve.speed", telemetry.throughput(), origin);
     showOne(processor, "run.chart.cpu", telemetry.processor(), origin);
     showOne(memory, "run.chart.memory", telemetry.memory(), origin);
@@ -159,19 +164,19 @@ final class RunChartsView extends HBox implements AutoCloseable {
     loss.setFlags(flags);
     // The first chart shows the texts; here lines are enough.
     List<ChartFlag> silent = flags.stream().map(f -> f.withText("")).toList();
-    List.of(accuracy, throughput, processor, memory).forEach(chart -> chart.setFlags(silent));
+    List.of(score, throughput, processor, memory).forEach(chart -> chart.setFlags(silent));
   }
 
   /** Redraws charts only while they are visible. */
   void setActive(boolean now) {
     active = now;
     loss.setActive(now);
-    List.of(accuracy, throughput, processor, memory)
+    List.of(score, throughput, processor, memory)
         .forEach(chart -> chart.setActive(now && chart.equals(selected)));
   }
 
   @Override
   public void close() {
-    List.of(loss, accuracy, throughput, processor, memory).forEach(LiveChart::close);
+    List.of(loss, score, throughput, processor, memory).forEach(LiveChart::close);
   }
 }

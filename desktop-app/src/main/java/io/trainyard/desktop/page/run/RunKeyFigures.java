@@ -13,6 +13,7 @@ import io.trainyard.desktop.chart.PointSeries.Extremes;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,7 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
   public record KeyFigure(String title, String value, String caption) {}
 
   List<KeyFigure> all() {
-    return List.of(epoch(), loss(), accuracy(), speed(), remaining(), attempt());
+    return List.of(epoch(), loss(), score(), speed(), remaining(), attempt());
   }
 
   /** Progress of the run, 0 to 1. */
@@ -125,22 +126,25 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
     return run.state().isTerminal() ? "" : texts.get(key);
   }
 
-  private KeyFigure accuracy() {
-    PointSeries series = telemetry.validationAccuracy();
+  private KeyFigure score() {
+    ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
+    PointSeries series = telemetry.validationScore();
     Point last = series.last();
     RunResult result = run.result();
     String caption = noEpoch();
     if (result != null) {
-      caption = texts.get("run.figure.test", formats().accuracy(result.testAccuracy()));
+      caption = texts.get("run.figure.test", scores.value(result.testScore()));
     } else if (series.size() > 1 && last != null) {
       double change = last.value() - series.get(series.size() - 2).value();
-      String signed = (change < 0 ? "−" : "+") + formats().accuracy(Math.abs(change));
+      String signed = (change < 0 ? "−" : "+") + scores.value(Math.abs(change));
       caption = texts.get("run.figure.change", signed);
     } else if (last != null) {
       caption = texts.get("run.figure.firstEpoch");
     }
-    return figure(
-        "accuracy", last == null ? LocalFormats.NONE : formats().accuracy(last.value()), caption);
+    return new KeyFigure(
+        scores.get("figure"),
+        last == null ? LocalFormats.NONE : scores.value(last.value()),
+        caption);
   }
 
   private KeyFigure speed() {

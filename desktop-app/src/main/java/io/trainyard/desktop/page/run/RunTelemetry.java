@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -19,8 +20,8 @@ public final class RunTelemetry implements FeedListener {
 
   private final PointSeries trainingLoss = new PointSeries();
   private final PointSeries validationLoss = new PointSeries();
-  private final PointSeries validationAccuracy = new PointSeries();
-  private final PointSeries trainingAccuracy = new PointSeries();
+  private final PointSeries validationScore = new PointSeries();
+  private final PointSeries trainingScore = new PointSeries();
   private final PointSeries throughput = new PointSeries();
   private final PointSeries processor = new PointSeries();
   private final PointSeries memory = new PointSeries();
@@ -34,7 +35,7 @@ public final class RunTelemetry implements FeedListener {
     for (Metric point : points) {
       if (point instanceof Metric.Iteration iteration) {
         trainingLoss.add(point(iteration, iteration.loss()), usualLosses[next++]);
-        add(trainingAccuracy, iteration, iteration.accuracy());
+        add(trainingScore, iteration, iteration.trainingScore());
         add(throughput, iteration, iteration.imagesPerSecond());
         Metric.WorkerLoad load = iteration.load();
         if (load != null) {
@@ -44,7 +45,7 @@ public final class RunTelemetry implements FeedListener {
         newest = iteration;
       } else if (point instanceof Metric.Epoch epoch) {
         add(validationLoss, epoch, epoch.validationLoss());
-        add(validationAccuracy, epoch, epoch.validationAccuracy());
+        add(validationScore, epoch, epoch.validationScore());
       }
     }
   }
@@ -61,6 +62,10 @@ public final class RunTelemetry implements FeedListener {
     if (value != null) {
       series.add(point(metric, value));
     }
+  }
+
+  private static void add(PointSeries series, Metric metric, @Nullable Score score) {
+    add(series, metric, score == null ? null : score.value());
   }
 
   private static Point point(Metric metric, double value) {
@@ -89,8 +94,8 @@ public final class RunTelemetry implements FeedListener {
     return List.of(
         trainingLoss,
         validationLoss,
-        trainingAccuracy,
-        validationAccuracy,
+        trainingScore,
+        validationScore,
         throughput,
         processor,
         memory);
@@ -104,13 +109,13 @@ public final class RunTelemetry implements FeedListener {
     return validationLoss;
   }
 
-  public PointSeries validationAccuracy() {
-    return validationAccuracy;
+  public PointSeries validationScore() {
+    return validationScore;
   }
 
-  /** The accuracy on the training batches. */
-  public PointSeries trainingAccuracy() {
-    return trainingAccuracy;
+  /** The score on the training batches. */
+  public PointSeries trainingScore() {
+    return trainingScore;
   }
 
   /** How much of the computer's processors the worker uses, in percent. */

@@ -1,22 +1,17 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.chart.ChartSeries;
 import io.trainyard.desktop.chart.LiveChart;
-import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.SharedChartSettings;
-import io.trainyard.desktop.chart.ValueAxisRange;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.CardTabs;
 import io.trainyard.desktop.page.run.ChartFactory;
-import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.page.run.ComparisonCharts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.DoubleFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
@@ -35,13 +30,11 @@ import javafx.util.Duration;
 final class ListedRunsCharts implements AutoCloseable {
   private static final Duration DRAWING_DELAY = Duration.millis(100);
 
-  private final Translations texts;
   private final RunCurves curves;
   private final ChartedRuns charted;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final ChartFactory factory;
-  private final LiveChart loss;
-  private final LiveChart accuracy;
+  private final ComparisonCharts charts;
   private final List<Node> titledCharts;
   private final StackPane both = new StackPane();
   private final RunScatterView scatter;
@@ -53,17 +46,15 @@ final class ListedRunsCharts implements AutoCloseable {
 
   ListedRunsCharts(
       PageContext context, RunSettings settings, RunCurves curves, ChartedRuns charted) {
-    this.texts = context.texts();
+    Translations texts = context.texts();
     this.curves = curves;
     this.charted = charted;
     this.factory = new ChartFactory(context, chartSettings);
-    this.loss = chart("trainLoss", ValueAxisRange.FROM_ZERO, texts.formats()::loss, true);
-    this.accuracy =
-        chart("validationAccuracy", ValueAxisRange.SHARE, texts.formats()::accuracy, false);
+    this.charts = ComparisonCharts.of(factory, texts.get("runs.curves.empty"));
     this.scatter = new RunScatterView(context, settings);
     CardTabs tabs = new CardTabs();
     this.card = new PanelCard(tabs);
-    this.titledCharts = List.of(titled("trainLoss", loss), titled("validationAccuracy", accuracy));
+    this.titledCharts = List.of(titled(charts.loss()), titled(charts.score()));
     drawing.setOnFinished(event -> drawCurves());
     arrange(false);
     tabs.add(texts.get("runs.curves"), () -> choose(both, true));
@@ -83,19 +74,8 @@ final class ListedRunsCharts implements AutoCloseable {
     }
   }
 
-  private LiveChart chart(
-      String key, ValueAxisRange scale, DoubleFunction<String> format, boolean hasLogarithm) {
-    return factory.chart(
-        new LiveChart.Config(
-            texts.get("compare.figure." + key),
-            texts.get("runs.curves.empty"),
-            scale,
-            format,
-            hasLogarithm));
-  }
-
-  private Node titled(String key, LiveChart chart) {
-    VBox box = new VBox(4, LabelFactory.caption(texts.get("compare.figure." + key)), chart);
+  private static Node titled(LiveChart chart) {
+    VBox box = new VBox(4, chart.titling(LabelFactory.caption("")), chart);
     VBox.setVgrow(chart, Priority.ALWAYS);
     VBox.setVgrow(box, Priority.ALWAYS);
     HBox.setHgrow(box, Priority.ALWAYS);
@@ -131,8 +111,7 @@ final class ListedRunsCharts implements AutoCloseable {
   }
 
   private void refresh() {
-    loss.setActive(active && curvesChosen);
-    accuracy.setActive(active && curvesChosen);
+    charts.setActive(active && curvesChosen);
     if (active && curvesChosen) {
       requestDrawing();
     } else if (active) {
@@ -151,22 +130,19 @@ final class ListedRunsCharts implements AutoCloseable {
 
   private void drawCurves() {
     if (active && curvesChosen) {
-      loss.setSeries(series(RunCurves.Loaded::trainingLoss, true));
-      accuracy.setSeries(series(RunCurves.Loaded::validationAccuracy, false));
+      charts.show(loadedCurves());
     }
   }
 
-  private List<ChartSeries> series(
-      Function<RunCurves.Loaded, PointSeries> which, boolean smoothed) {
-    List<ChartSeries> all = new ArrayList<>();
+  private List<ComparisonCharts.Curves> loadedCurves() {
+    List<ComparisonCharts.Curves> all = new ArrayList<>();
     for (RunView run : charted.runs()) {
       RunCurves.Loaded telemetry = curves.of(run).get();
       Integer colour = charted.colours().get(run.runId());
       if (telemetry != null && colour != null) {
-        long origin =
-            (run.startedAt() == null ? run.submittedAt() : run.startedAt()).toEpochMilli();
         all.add(
-            new ChartSeries(RunTexts.name(run), colour, which.apply(telemetry), smoothed, origin));
+            new ComparisonCharts.Curves(
+                run, colour, telemetry.trainingLoss(), telemetry.validationScore()));
       }
     }
     return all;
@@ -175,7 +151,6 @@ final class ListedRunsCharts implements AutoCloseable {
   @Override
   public void close() {
     drawing.stop();
-    loss.close();
-    accuracy.close();
+    charts.close();
   }
 }

@@ -61,7 +61,7 @@ final class RunCurves {
   }
 
   /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
-  record Loaded(PointSeries trainingLoss, PointSeries validationAccuracy) {}
+  record Loaded(PointSeries trainingLoss, PointSeries validationScore) {}
 
   /** One run and its metrics. */
   private static final class Curve {
@@ -134,6 +134,6 @@ final class RunCurves {
   private Loaded load(RunView run) {
     RunTelemetry telemetry = new RunTelemetry();
     telemetry.metrics(source.apply(run.runId()).metrics());
-    return new Loaded(telemetry.trainingLoss(), telemetry.validationAccuracy());
+    return new Loaded(telemetry.trainingLoss(), telemetry.validationScore());
   }
 }

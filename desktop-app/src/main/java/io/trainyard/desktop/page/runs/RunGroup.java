@@ -1,7 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.desktop.text.RunTexts;
@@ -36,23 +36,14 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
     return searchId().map(RunTexts::shortId).orElse(id);
   }
 
-  /** The best run: of a search its best trial, otherwise the one with the best test accuracy. */
+  /** The best run: of a search its best trial, otherwise the one with the best test score. */
   public RunView best() {
     String bestTrial = search == null ? null : search.bestRunId();
     return runs.stream()
         .filter(run -> run.runId().equals(bestTrial))
         .findFirst()
-        .or(
-            () ->
-                runs.stream()
-                    .filter(run -> run.result() != null)
-                    .max(Comparator.comparingDouble(RunGroup::accuracy)))
+        .or(() -> runs.stream().min(Comparator.comparing(RunView::testScore, Score.BEST_FIRST)))
         .orElse(runs.get(0));
-  }
-
-  private static double accuracy(RunView run) {
-    RunResult result = run.result();
-    return result == null ? Double.NEGATIVE_INFINITY : result.testAccuracy();
   }
 
   boolean isActive() {

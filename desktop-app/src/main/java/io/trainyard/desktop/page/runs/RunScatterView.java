@@ -109,7 +109,10 @@ final class RunScatterView extends VBox {
 
   private ChartItems items(RunSetting x, RunMeasure y) {
     List<RunView> best =
-        runs.stream().sorted(Comparator.comparingDouble(y::of).reversed()).toList();
+        runs.stream()
+            .filter(run -> !Double.isNaN(y.of(run)))
+            .sorted(Comparator.comparing(y::of, y.bestFirst()))
+            .toList();
     ItemValues values = ItemValues.of(x.label(), best.stream().map(x.value()).toList(), x::text);
     List<Double> results = best.stream().map(y::of).toList();
     ItemAxis resultAxis = ItemAxis.ofNumbers(y.label(), results, y.format());

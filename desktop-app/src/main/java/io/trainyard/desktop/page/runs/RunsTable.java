@@ -36,8 +36,8 @@ final class RunsTable {
         .filter(column -> column.getId().equals(RunsTableColumns.NAME))
         .forEach(name -> FillingColumn.enable(node, name, RunsTableColumns.NAME_WIDTH));
     columns.stream()
-        .filter(column -> column.getId().equals(RunsTableColumns.ACCURACY))
-        .forEach(accuracy -> BestFirstColumn.enable(node, accuracy));
+        .filter(column -> column.getId().equals(RunsTableColumns.SCORE))
+        .forEach(score -> BestFirstColumn.enable(node, score));
   }
 
   private RunRowOrder order() {

@@ -9,6 +9,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,8 +39,8 @@ final class RunsTableColumns {
   /** Enough for "12 min 34 s". */
   private static final int DURATION_WIDTH = 108;
 
-  /** The column whose best values are the highest ones. */
-  static final String ACCURACY = "accuracy";
+  /** The id under which saved settings know the column of the test score. */
+  static final String SCORE = "accuracy";
 
   private final PageContext context;
   private final Translations texts;
@@ -66,12 +67,12 @@ final class RunsTableColumns {
     columns.add(hidden(curveToggle()));
     columns.add(name());
     columns.add(state());
-    columns.add(result(ACCURACY, 116, RunResult::testAccuracy, formats::accuracy));
+    columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
     columns.add(common("model", 64, run -> run.model().name(), ""));
     columns.add(common("dataset", 124, this::dataset, ""));
-    columns.add(hidden(result("loss", 82, RunResult::testLoss, formats::loss)));
+    columns.add(hidden(testLoss()));
     columns.add(
         number(
             "rate",
@@ -95,6 +96,14 @@ final class RunsTableColumns {
                 entry -> formats.dayAndTime(entry.runs().get(0).submittedAt()))));
     columns.add(duration());
     return columns;
+  }
+
+  private TableColumn<RunRow, RunEntry> score() {
+    ScoreTexts scores = ScoreTexts.usual(texts);
+    RunColumn column = new RunColumn(entry -> SortValue.ofScore(entry.run().testScore()));
+    return numeric(
+        titled(column, SCORE, scores.get("test"), 116),
+        entry -> scores.value(entry.run().testScore()));
   }
 
   private TableColumn<RunRow, ?> duration() {
@@ -145,7 +154,7 @@ final class RunsTableColumns {
         sortable(
             "state",
             STATE_WIDTH,
-            entry -> new SortValue(entry.run().state().ordinal(), displayedState(entry)));
+            entry -> new SortValue(entry.run().state().ordinal(), null, displayedState(entry)));
     column.setMinWidth(STATE_WIDTH);
     column.setCellFactory(ignored -> new StateCell());
     return column;
@@ -162,7 +171,8 @@ final class RunsTableColumns {
   }
 
   private TableColumn<RunRow, RunEntry> lossCurve() {
-    TableColumn<RunRow, RunEntry> column = titled(new TableColumn<>(), "lossCurve", 84);
+    TableColumn<RunRow, RunEntry> column =
+        titled(new TableColumn<>(), "lossCurve", texts.get("runs.column.lossCurve"), 84);
     column.setSortable(false);
     column.setCellValueFactory(cell -> cell.getValue().entry());
     column.setCellFactory(ignored -> new LossCurveCell(curves));
@@ -192,18 +202,17 @@ final class RunsTableColumns {
         entry -> value.apply(entry.run()).toString());
   }
 
-  private TableColumn<RunRow, RunEntry> result(
-      String id, double width, Function<RunResult, Double> value, Function<Double, String> format) {
+  private TableColumn<RunRow, RunEntry> testLoss() {
     return number(
-        id,
-        width,
+        "loss",
+        82,
         entry -> {
           RunResult result = entry.run().result();
-          return result == null ? Double.NEGATIVE_INFINITY : value.apply(result);
+          return result == null ? Double.NEGATIVE_INFINITY : result.testLoss();
         },
         entry -> {
           RunResult result = entry.run().result();
-          return result == null ? LocalFormats.NONE : format.apply(value.apply(result));
+          return result == null ? LocalFormats.NONE : formats.loss(result.testLoss());
         });
   }
 
@@ -212,8 +221,12 @@ final class RunsTableColumns {
       double width,
       Function<RunEntry, ? extends Number> value,
       Function<RunEntry, String> text) {
-    TableColumn<RunRow, RunEntry> column =
-        sortable(id, width, entry -> SortValue.ofNumber(value.apply(entry).doubleValue()));
+    return numeric(
+        sortable(id, width, entry -> SortValue.ofNumber(value.apply(entry).doubleValue())), text);
+  }
+
+  private static TableColumn<RunRow, RunEntry> numeric(
+      TableColumn<RunRow, RunEntry> column, Function<RunEntry, String> text) {
     column.getStyleClass().add("right");
     column.setCellFactory(ignored -> new TextCell(text, "number"));
     return column;
@@ -221,12 +234,12 @@ final class RunsTableColumns {
 
   private TableColumn<RunRow, RunEntry> sortable(
       String id, double width, Function<RunEntry, SortValue> value) {
-    return titled(new RunColumn(value), id, width);
+    return titled(new RunColumn(value), id, texts.get("runs.column." + id), width);
   }
 
-  private TableColumn<RunRow, RunEntry> titled(
-      TableColumn<RunRow, RunEntry> column, String id, double width) {
-    column.setText(texts.get("runs.column." + id));
+  private static TableColumn<RunRow, RunEntry> titled(
+      TableColumn<RunRow, RunEntry> column, String id, String title, double width) {
+    column.setText(title);
     column.setId(id);
     column.setPrefWidth(width);
     ColumnHeadings.showInFull(column);

@@ -1,21 +1,29 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.score.Score;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** What a column sorts a row by: first the number, then the text. */
-record SortValue(double number, String text) implements Comparable<SortValue> {
+/** What a column sorts a row by: the number, the score from worst to best, the text. */
+record SortValue(double number, @Nullable Score score, String text)
+    implements Comparable<SortValue> {
   static SortValue ofNumber(double number) {
-    return new SortValue(number, "");
+    return new SortValue(number, null, "");
+  }
+
+  static SortValue ofScore(@Nullable Score score) {
+    return new SortValue(0, score, "");
   }
 
   /** Ignores case. */
   static SortValue ofText(String text) {
-    return new SortValue(0, text.toLowerCase(Locale.ROOT));
+    return new SortValue(0, null, text.toLowerCase(Locale.ROOT));
   }
 
   @Override
   public int compareTo(SortValue other) {
     int byNumber = Double.compare(number, other.number);
-    return byNumber != 0 ? byNumber : text.compareTo(other.text);
+    int order = byNumber != 0 ? byNumber : Score.BEST_FIRST.compare(other.score, score);
+    return order != 0 ? order : text.compareTo(other.text);
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -27,7 +28,7 @@ final class BestTrialCard {
   private final PageContext context;
   private final Translations texts;
   private final SearchTexts searchTexts;
-  private final KeyFigureLabel accuracy;
+  private final KeyFigureLabel score;
   private final Label settings = LabelFactory.wrapped("", "medium");
   private final StatePill label = new StatePill();
   private final Button open;
@@ -40,7 +41,7 @@ final class BestTrialCard {
     this.context = context;
     this.texts = context.texts();
     this.searchTexts = new SearchTexts(texts);
-    accuracy = new KeyFigureLabel(texts.get("search.accuracy"));
+    score = new KeyFigureLabel(ScoreTexts.usual(texts).get("validation"));
     open = Buttons.of(texts.get("search.openRun"), this::openBest);
     open.setId("open-best");
     command.setEditable(false);
@@ -54,11 +55,11 @@ final class BestTrialCard {
     commandLine = LabelFactory.line(4, command, copy);
     commandLine.managedProperty().bind(commandLine.visibleProperty());
     label.managedProperty().bind(label.visibleProperty());
-    accuracy.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
+    score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
     node =
         new TitledCard(
                 texts.get("search.best"),
-                LabelFactory.line(16, accuracy, LabelFactory.spacer(), open),
+                LabelFactory.line(16, score, LabelFactory.spacer(), open),
                 settings,
                 commandLine)
             .withAction(label);
@@ -71,7 +72,8 @@ final class BestTrialCard {
   void show(SearchView search) {
     bestRunId = search.bestRunId() == null ? "" : search.bestRunId();
     open.setDisable(bestRunId.isEmpty());
-    accuracy.show(searchTexts.accuracy(search.bestAccuracy()));
+    ScoreTexts scores = searchTexts.scores(search);
+    score.show(scores.value(search.bestScore()), scores.get("validation"));
     settings.setText(
         search.trials().stream()
             .filter(trial -> trial.runId().equals(bestRunId))

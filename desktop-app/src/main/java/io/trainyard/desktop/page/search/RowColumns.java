@@ -1,8 +1,10 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.search.LiveRows.Row;
+import io.trainyard.desktop.text.ScoreTexts;
 import java.util.Comparator;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -38,6 +40,16 @@ final class RowColumns {
     column.setComparator(
         Comparator.<T>comparingDouble(data -> sortable(value.applyAsDouble(data)))
             .thenComparing(text));
+    return column;
+  }
+
+  /** Validation scores; ascends from missing ones to the best. */
+  static <T> TableColumn<Row<T>, T> score(
+      ScoreTexts scores, double width, Function<T, @Nullable Score> score) {
+    TableColumn<Row<T>, T> column =
+        number(scores.get("validation"), width, data -> 0, data -> scores.value(score.apply(data)));
+    column.setComparator(
+        (one, other) -> Score.BEST_FIRST.compare(score.apply(other), score.apply(one)));
     return column;
   }
 

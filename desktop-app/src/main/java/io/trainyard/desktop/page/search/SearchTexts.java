@@ -10,6 +10,7 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,8 +67,8 @@ record SearchTexts(Translations texts) {
         .collect(Collectors.joining("  ·  "));
   }
 
-  String accuracy(@Nullable Double accuracy) {
-    return accuracy == null ? LocalFormats.NONE : texts.formats().accuracy(accuracy);
+  ScoreTexts scores(SearchView search) {
+    return new ScoreTexts(texts, search.scoreMetric());
   }
 
   /** About how long the search still takes; empty while that is unknown. */

@@ -6,6 +6,7 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.search.LiveRows.Row;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,11 +70,7 @@ final class SearchesTable {
         RowColumns.text(texts.get("search.dataset"), 110, this::dataset),
         RowColumns.state(texts.get("search.column.state"), 104, searchTexts::state),
         RowColumns.number(texts.get("search.runs"), 84, SearchView::endedTrials, this::trials),
-        RowColumns.number(
-            texts.get("search.accuracy"),
-            160,
-            search -> search.bestAccuracy() == null ? Double.NaN : search.bestAccuracy(),
-            search -> searchTexts.accuracy(search.bestAccuracy())),
+        RowColumns.score(ScoreTexts.usual(texts), 160, SearchView::bestScore),
         RowColumns.number(
             texts.get("search.column.submitted"),
             152,

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.chart.ChartItems;
@@ -9,31 +10,33 @@ import io.trainyard.desktop.chart.ChartItems.Item;
 import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.ItemValues;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
+import io.trainyard.desktop.text.ScoreTexts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the trials of a search into the items of its charts. Immutable. */
 final class TrialChartItems {
-  /** Trials that are this many times as far from the best as the median need no room. */
-  private static final double OUTLIER = 4;
 
   private final SearchTexts searchTexts;
+  private final ScoreTexts scores;
   private final List<String> keys;
   private final List<TrialView> trials;
 
   private TrialChartItems(SearchView search, SearchTexts searchTexts) {
     this.searchTexts = searchTexts;
+    this.scores = searchTexts.scores(search);
     this.keys = keys(search);
     this.trials =
         search.trials().stream()
-            .filter(trial -> trial.validationAccuracy() != null)
-            .sorted(Comparator.comparingDouble(TrialChartItems::accuracy).reversed())
+            .filter(trial -> trial.validationScore() != null)
+            .sorted(Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST))
             .toList();
   }
 
-  /** One axis for each varied hyperparameter, and one for the validation accuracy. */
+  /** One axis for each varied hyperparameter, and one for the validation score. */
   static ChartItems of(SearchView search, SearchTexts searchTexts) {
     return new TrialChartItems(search, searchTexts).items();
   }
@@ -47,9 +50,8 @@ final class TrialChartItems {
         .toList();
   }
 
-  static double accuracy(TrialView trial) {
-    Double accuracy = trial.validationAccuracy();
-    return accuracy == null ? Double.NaN : accuracy;
+  private static double score(TrialView trial) {
+    return Objects.requireNonNull(trial.validationScore()).value();
   }
 
   private ChartItems items() {
@@ -58,7 +60,8 @@ final class TrialChartItems {
     }
     List<ItemValues> settings = keys.stream().map(this::setting).toList();
     List<ItemAxis> axes = new ArrayList<>(settings.stream().map(ItemValues::axis).toList());
-    axes.add(accuracyAxis());
+    List<Double> results = trials.stream().map(TrialChartItems::score).toList();
+    axes.add(ItemAxis.ofScores(scores.get("validation"), results, scores::value));
     List<Item> items = new ArrayList<>();
     for (int i = 0; i < trials.size(); i++) {
       items.add(item(trials.get(i), i, settings));
@@ -69,22 +72,6 @@ final class TrialChartItems {
   private ItemValues setting(String key) {
     List<@Nullable Object> all = trials.stream().map(trial -> trial.settings().get(key)).toList();
     return ItemValues.of(searchTexts.hyperparameter(key), all, searchTexts::value);
-  }
-
-  /** Leaves no room for very bad trials, so that the good ones can be told apart. */
-  private ItemAxis accuracyAxis() {
-    double best = accuracy(trials.get(0));
-    double median = accuracy(trials.get(trials.size() / 2));
-    double worst = accuracy(trials.get(trials.size() - 1));
-    double lowest = best == median ? worst : best - OUTLIER * (best - median);
-    List<Double> shown =
-        trials.stream().map(TrialChartItems::accuracy).filter(each -> each >= lowest).toList();
-    ItemAxis axis =
-        ItemAxis.ofNumbers(
-            searchTexts.texts().get("search.accuracy"), shown, searchTexts::accuracy);
-    return shown.size() == trials.size()
-        ? axis
-        : axis.withLowerEnd("≤ " + searchTexts.accuracy(axis.range().from()));
   }
 
   private Item item(TrialView trial, int index, List<ItemValues> settings) {
@@ -98,12 +85,9 @@ final class TrialChartItems {
           new Reading(
               searchTexts.hyperparameter(key), searchTexts.value(trial.settings().get(key)), null));
     }
-    values.add(accuracy(trial));
+    values.add(score(trial));
     readings.add(
-        new Reading(
-            searchTexts.texts().get("search.accuracy"),
-            searchTexts.accuracy(trial.validationAccuracy()),
-            null));
+        new Reading(scores.get("validation"), scores.value(trial.validationScore()), null));
     readings.add(
         new Reading(
             searchTexts.texts().get("search.column.epochs"),

@@ -53,7 +53,7 @@ final class TrialsCard {
   private static ItemChart.Config config(PageContext context, String view) {
     return new ItemChart.Config(
         context.texts().get("search.view." + view),
-        context.texts().get("search.noAccuracy"),
+        context.texts().get("search.noScore"),
         context.navigation()::openRun);
   }
 

@@ -6,6 +6,7 @@ import io.trainyard.desktop.control.FillingColumn;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.search.LiveRows.Row;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,7 @@ final class TrialsTable {
   private final TableView<Row<TrialView>> table = new TableView<>();
   private final Label placeholder = LabelFactory.muted("");
   private List<String> keys = List.of();
+  private ScoreTexts scores;
 
   /**
    * Creates an empty table.
@@ -35,6 +37,7 @@ final class TrialsTable {
   TrialsTable(Translations texts, Consumer<String> open) {
     this.texts = texts;
     this.searchTexts = new SearchTexts(texts);
+    this.scores = ScoreTexts.usual(texts);
     SortedList<Row<TrialView>> sorted = new SortedList<>(rows.all());
     sorted.comparatorProperty().bind(table.comparatorProperty());
     table.setItems(sorted);
@@ -50,7 +53,10 @@ final class TrialsTable {
 
   void show(SearchView search) {
     List<String> varied = TrialChartItems.keys(search);
-    if (table.getColumns().isEmpty() || !varied.equals(keys)) {
+    if (table.getColumns().isEmpty()
+        || !varied.equals(keys)
+        || scores.metric() != search.scoreMetric()) {
+      scores = searchTexts.scores(search);
       keys = varied;
       createColumns();
     }
@@ -61,18 +67,15 @@ final class TrialsTable {
   }
 
   private void createColumns() {
-    TableColumn<Row<TrialView>, TrialView> accuracy =
-        RowColumns.number(
-            texts.get("search.accuracy"),
-            172,
-            TrialChartItems::accuracy,
-            trial -> searchTexts.accuracy(trial.validationAccuracy()));
-    // Among equally accurate trials, those with more epochs are surer, and the search prefers them.
-    accuracy.setComparator(
-        Comparator.comparingDouble(TrialsTable::sortedAccuracy)
+    TableColumn<Row<TrialView>, TrialView> score =
+        RowColumns.score(scores, 172, TrialView::validationScore);
+    // Among equally good trials, those with more epochs are surer, and the search prefers them.
+    score.setComparator(
+        score
+            .getComparator()
             .thenComparingInt(TrialView::epochs)
             .thenComparing(TrialView::number, Comparator.reverseOrder()));
-    accuracy.setSortType(SortType.DESCENDING);
+    score.setSortType(SortType.DESCENDING);
     table
         .getColumns()
         .setAll(
@@ -83,7 +86,7 @@ final class TrialsTable {
                     TrialView::number,
                     trial -> Integer.toString(trial.number())),
                 RowColumns.state(texts.get("search.column.state"), 112, searchTexts::state),
-                accuracy));
+                score));
     keys.forEach(key -> table.getColumns().add(setting(key)));
     table
         .getColumns()
@@ -101,13 +104,7 @@ final class TrialsTable {
             "muted");
     table.getColumns().add(reason);
     FillingColumn.enable(table, reason, REASON_WIDTH);
-    table.getSortOrder().setAll(List.of(accuracy));
-  }
-
-  /** Trials without a result are the last ones. */
-  private static double sortedAccuracy(TrialView trial) {
-    Double accuracy = trial.validationAccuracy();
-    return accuracy == null ? Double.NEGATIVE_INFINITY : accuracy;
+    table.getSortOrder().setAll(List.of(score));
   }
 
   private TableColumn<Row<TrialView>, TrialView> setting(String key) {

@@ -6,6 +6,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -179,7 +180,8 @@ class ModelsPageTest {
   }
 
   private static List<Double> accuracies(TableView<ModelRow> table) throws Exception {
-    return onWindow(() -> table.getItems().stream().map(ModelRow::accuracy).toList());
+    return onWindow(
+        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.score())).toList());
   }
 
   private static List<String> offered(ModelsPage page) {

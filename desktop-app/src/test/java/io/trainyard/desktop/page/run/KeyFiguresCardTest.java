@@ -6,6 +6,7 @@ import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
@@ -46,7 +47,10 @@ class KeyFiguresCardTest {
         List.of(
             figure(texts, "epoch", texts.get("run.figure.of", "1.000", "1.000"), "stoppedEarly"),
             new KeyFigure("", "0,123", texts.get("run.figure.validationLoss", "0,123")),
-            figure(texts, "accuracy", "0,9994", "firstEpoch"),
+            new KeyFigure(
+                ScoreTexts.usual(texts).get("figure"),
+                "0,9994",
+                texts.get("run.figure.firstEpoch")),
             figure(texts, "speed", "–", "noPoint"),
             figure(texts, "remaining", "–", "noEstimate"),
             new KeyFigure("", "2", texts.get("run.figure.lost", 2)));

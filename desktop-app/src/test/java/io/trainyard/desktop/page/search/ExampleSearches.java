@@ -4,6 +4,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
@@ -39,7 +40,7 @@ final class ExampleSearches {
     Optional<TrialView> best =
         trials.stream()
             .filter(trial -> trial.validationAccuracy() != null)
-            .max(Comparator.comparingDouble(TrialChartItems::accuracy));
+            .min(Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST));
     boolean finished = state == SearchState.FINISHED;
     String bestRunId = best.map(TrialView::runId).orElse(null);
     return new SearchView(

@@ -1,0 +1,61 @@
+package io.trainyard.desktop.page.run;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.desktop.chart.ChartSeries;
+import io.trainyard.desktop.chart.LiveChart;
+import io.trainyard.desktop.chart.LiveChart.Config;
+import io.trainyard.desktop.chart.PointSeries;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+
+/** The training loss and the validation score of several runs. Use it on the JavaFX thread. */
+public record ComparisonCharts(Translations texts, String hint, LiveChart loss, LiveChart score) {
+  /** One run, with the index of its series colour. */
+  public record Curves(RunView run, int colour, PointSeries loss, PointSeries score) {
+    private ChartSeries series(PointSeries points, boolean smoothed) {
+      return new ChartSeries(
+          RunTexts.name(run), colour, points, smoothed, RunChartsView.origin(run));
+    }
+  }
+
+  public static ComparisonCharts of(ChartFactory factory, String hint) {
+    Translations texts = factory.context().texts();
+    Config loss =
+        Config.of(
+            new ScoreTexts(texts, ScoreMetric.LOSS), texts.get("compare.figure.trainLoss"), hint);
+    return new ComparisonCharts(
+        texts, hint, factory.chart(loss), factory.chart(config(ScoreTexts.usual(texts), hint)));
+  }
+
+  private static Config config(ScoreTexts scores, String hint) {
+    return Config.of(scores, scores.get("validation"), hint);
+  }
+
+  /** Scores of different metrics cannot share an axis, so the first run decides which are drawn. */
+  public void show(List<Curves> runs) {
+    ScoreTexts scores =
+        runs.isEmpty()
+            ? ScoreTexts.usual(texts)
+            : new ScoreTexts(texts, runs.get(0).run().scoreMetric());
+    loss.setSeries(runs.stream().map(one -> one.series(one.loss(), true)).toList());
+    score.configure(config(scores, hint));
+    score.setSeries(
+        runs.stream()
+            .filter(one -> one.run().scoreMetric() == scores.metric())
+            .map(one -> one.series(one.score(), false))
+            .toList());
+  }
+
+  public void setActive(boolean now) {
+    loss.setActive(now);
+    score.setActive(now);
+  }
+
+  public void close() {
+    loss.close();
+    score.close();
+  }
+}

@@ -1,0 +1,36 @@
+package io.trainyard.desktop.text;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import org.jspecify.annotations.Nullable;
+
+/** The words and the number format of a metric; its keys are in {@code score.properties}. */
+public record ScoreTexts(Translations texts, ScoreMetric metric) {
+  /** For the headings of lists, and for views that have no run yet. */
+  public static ScoreTexts usual(Translations texts) {
+    return new ScoreTexts(texts, ScoreMetric.ACCURACY);
+  }
+
+  /** A word or sentence about the metric, such as {@code test} for "Test accuracy". */
+  public String get(String key, Object... arguments) {
+    return texts.get("score." + metric.word() + "." + key, arguments);
+  }
+
+  public String value(double value) {
+    return metric.isShare() ? texts.formats().fixed(value, 4) : texts.formats().loss(value);
+  }
+
+  /** A score of another metric is named, because its heading does not fit it. */
+  public String value(@Nullable Score score) {
+    if (score == null) {
+      return LocalFormats.NONE;
+    }
+    ScoreTexts own = new ScoreTexts(texts, score.metric());
+    return (equals(own) ? "" : own.get("word") + " ") + own.value(score.value());
+  }
+
+  /** For small cards. */
+  public String shortValue(double value) {
+    return metric.isShare() ? texts.formats().fixed(value, 3) : value(value);
+  }
+}
