@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** Computes frames from series, on a background thread. Stateless. */
 final class ChartFrameBuilder {
   private static final int MAX_DOTTED_POINTS = 40;
+  private static final int SPARSE_PIXELS = 25;
   private static final AxisRange EMPTY_RANGE = new AxisRange(0, 1);
 
   private final ValueAxisRange scale;
@@ -43,9 +44,20 @@ final class ChartFrameBuilder {
     PointSeries points = series.points();
     ChartLine raw = points.raw(drawing);
     return smooth
-        ? new Curve(series, points.smoothed(drawing), raw, false)
+        ? new Curve(series, points.smoothed(drawing), raw, isSparse(raw, drawing))
         : new Curve(
-            series, raw, ChartLine.EMPTY, raw.size() <= MAX_DOTTED_POINTS && !series.smoothed());
+            series,
+            raw,
+            ChartLine.EMPTY,
+            series.smoothed() ? isSparse(raw, drawing) : raw.size() <= MAX_DOTTED_POINTS);
+  }
+
+  /** Dots then show that nothing was measured along the long straight lines. */
+  private static boolean isSparse(ChartLine line, Drawing drawing) {
+    int gaps = line.size() - 1;
+    double range = drawing.range().to() - drawing.range().from();
+    return gaps > 0
+        && (line.x()[gaps] - line.x()[0]) / range * drawing.columns() >= gaps * SPARSE_PIXELS;
   }
 
   private static AxisRange fullRange(List<ChartSeries> allSeries, ChartFrameRequest request) {

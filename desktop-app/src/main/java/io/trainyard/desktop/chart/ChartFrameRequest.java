@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the next frame of a chart shows. Immutable.
  *
- * @param smoothing weight of earlier values, from 0 (no smoothing) to below 1
+ * @param smoothing its strength, from 0 (no smoothing) to below 1
  * @param zoom the visible range; null shows everything
  * @param expectedEnd where the horizontal axis will end, such as the last iteration of a run; NaN
  *     if unknown

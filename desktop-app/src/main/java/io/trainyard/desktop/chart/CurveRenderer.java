@@ -78,7 +78,7 @@ final class CurveRenderer extends AbstractXYItemRenderer {
             : colour);
     g2.setStroke(stroke.faint() ? FAINT : MAIN);
     g2.draw(pixelPath.path());
-    if (stroke.curve().dots() || stroke.line().size() == 1) {
+    if (!stroke.faint() && (stroke.curve().dots() || stroke.line().size() == 1)) {
       pixelPath.dots(g2);
     }
   }

@@ -20,6 +20,7 @@ public final class PointSeries {
   private static final int DEFAULT_MAX_SIZE = 50_000;
 
   private static final int SMALLEST_MAX_SIZE = 16;
+  private static final int OUTLINE_STEPS = 119;
 
   private final int maxSize;
 
@@ -71,7 +72,7 @@ public final class PointSeries {
    * The view for which the series is reduced.
    *
    * @param originMillis second 0 of the time axis, in milliseconds since the epoch
-   * @param smoothing weight of earlier values, from 0 (no smoothing) to below 1
+   * @param smoothing its strength, from 0 (no smoothing) to below 1
    * @param columns width of the range in pixels
    */
   public record Drawing(
@@ -173,18 +174,18 @@ public final class PointSeries {
     return IntStream.range(0, size).mapToObj(this::get).toList();
   }
 
-  /** The values of {@link #points}. */
-  public synchronized double[] values() {
-    return Arrays.copyOf(values, size);
-  }
-
-  /**
-   * Like {@link #points}, but points of a thinned part of the series have the mean of that part.
-   */
-  public synchronized List<Point> averagedPoints() {
-    return IntStream.range(0, size)
-        .mapToObj(i -> new Point(attempts[i], (long) iterations[i], (long) millis[i], means[i]))
-        .toList();
+  /** The finite values of the smoothed curve at equal distances, for a curve without axes. */
+  public synchronized double[] outline() {
+    if (size < 2) {
+      return new double[0];
+    }
+    double[] smooth = smooth(SharedChartSettings.DEFAULT_SMOOTHING);
+    double length = iterations[size - 1] - iterations[0];
+    return IntStream.rangeClosed(0, OUTLINE_STEPS)
+        .mapToDouble(step -> iterations[0] + length * step / OUTLINE_STEPS)
+        .map(iteration -> Smoothing.at(smooth, iterations, size, iteration))
+        .filter(Double::isFinite)
+        .toArray();
   }
 
   public synchronized @Nullable Point last() {
@@ -236,7 +237,17 @@ public final class PointSeries {
 
   /** The smoothed points, reduced to the width of the view. */
   public synchronized ChartLine smoothed(Drawing drawing) {
-    return reduce(smoothing.smooth(means, size, drawing.smoothing(), rewrites), drawing);
+    return reduce(smooth(drawing.smoothing()), drawing);
+  }
+
+  /** Begins and ends at reported values, also if those points have the mean of a thinned part. */
+  private double[] smooth(double strength) {
+    double[] smooth = smoothing.smooth(iterations, means, size, strength, rewrites);
+    if (size > 0) {
+      smooth[0] = values[0];
+      smooth[size - 1] = values[size - 1];
+    }
+    return smooth;
   }
 
   private ChartLine reduce(double[] y, Drawing drawing) {

@@ -36,7 +36,7 @@ public final class SharedChartSettings {
     axis.addListener((property, before, now) -> zoom.set(null));
   }
 
-  /** Weight of earlier values, from 0 (no smoothing) to below 1. */
+  /** The strength, from 0 (no smoothing) to below 1. */
   public DoubleProperty smoothing() {
     return smoothing;
   }

@@ -3,53 +3,95 @@ package io.trainyard.desktop.chart;
 import java.util.Arrays;
 
 /**
- * An exponential moving average with bias correction (as in Adam: Kingma and Ba, 2015, section 3).
- * It continues where it stopped if only new points were added. Values that are not finite stay
- * unchanged and have no weight. Not thread-safe.
+ * A moving average over iterations. A point stands for the iterations since the previous one, so
+ * the result does not depend on how densely a run reports. The window reaches equally far in both
+ * directions, so the curve does not lag, and narrows towards the first and the last point, which
+ * keep their values. It continues where it stopped if only new points were added. Not thread-safe.
  */
 final class Smoothing {
-  private double weight = Double.NaN;
+  /** A larger value would leave no digits for the others in a sum. */
+  private static final double LARGEST = 1e9;
+
+  private double strength = Double.NaN;
   private long rewrites = -1;
   private double[] smooth = new double[0];
-  private int done;
-  private double mean;
-  private double bias;
+
+  /** Up to each point: the sum of the values of all iterations, and how many have a value. */
+  private double[] sums = new double[0];
+
+  private double[] counts = new double[0];
+
+  /** The number of points whose windows end before the last point. */
+  private int settled;
 
   /**
-   * Returns the smoothed values.
+   * Returns the smoothed values. Huge values and those that are not finite stay unchanged and have
+   * no weight.
    *
-   * @param size number of values in use
-   * @param factor weight of earlier values, from 0 (no smoothing) to below 1
-   * @param rewritten a counter that changes when earlier values change
+   * @param size number of points in use
+   * @param wanted the strength, from 0 (no smoothing) to below 1
+   * @param rewritten a counter that changes when earlier points change
    */
-  double[] smooth(double[] values, int size, double factor, long rewritten) {
-    if (factor != weight || rewritten != rewrites || size < done) {
-      restart(factor, rewritten);
+  double[] smooth(double[] iterations, double[] values, int size, double wanted, long rewritten) {
+    if (wanted != strength || rewritten != rewrites) {
+      strength = wanted;
+      rewrites = rewritten;
+      settled = 0;
     }
-    if (smooth.length < size) {
-      smooth = Arrays.copyOf(smooth, Math.max(size, values.length));
+    sumUp(iterations, values, size);
+    for (int i = settled; i < size; i++) {
+      double reach = reach(iterations, i);
+      double left = iterations[size - 1] - iterations[i];
+      settled += reach < left ? 1 : 0;
+      reach = Math.min(reach, left);
+      smooth[i] =
+          reach > 0 && hasWeight(values[i])
+              ? mean(iterations, size, iterations[i - 1] - reach, iterations[i] + reach)
+              : values[i];
     }
-    for (int i = done; i < size; i++) {
-      smooth[i] = next(values[i]);
-    }
-    done = size;
     return smooth;
   }
 
-  private void restart(double factor, long rewritten) {
-    weight = factor;
-    rewrites = rewritten;
-    done = 0;
-    mean = 0;
-    bias = 1;
+  private void sumUp(double[] iterations, double[] values, int size) {
+    if (smooth.length < size) {
+      smooth = Arrays.copyOf(smooth, values.length);
+      sums = Arrays.copyOf(sums, values.length);
+      counts = Arrays.copyOf(counts, values.length);
+    }
+    for (int i = Math.max(1, settled); i < size; i++) {
+      double count = hasWeight(values[i]) ? iterations[i] - iterations[i - 1] : 0;
+      sums[i] = sums[i - 1] + (count > 0 ? count * values[i] : 0);
+      counts[i] = counts[i - 1] + count;
+    }
   }
 
-  private double next(double value) {
-    if (!Double.isFinite(value)) {
-      return value;
+  /**
+   * By how many iterations the window of a point exceeds its own, on each side. A loss falls
+   * steeply at first and ever more slowly, so the window grows: at a strength of 0.9 from 30 at
+   * iteration 100 to 300 at 10,000.
+   */
+  private double reach(double[] iterations, int index) {
+    double before = iterations[Math.max(0, index - 1)] - iterations[0];
+    return Math.min(before / 2, strength / (1 - strength) * Math.sqrt(iterations[index]) / 3);
+  }
+
+  private double mean(double[] iterations, int size, double from, double to) {
+    return (at(sums, iterations, size, to) - at(sums, iterations, size, from))
+        / (at(counts, iterations, size, to) - at(counts, iterations, size, from));
+  }
+
+  /** The value on the straight line between the points around an iteration of their range. */
+  static double at(double[] values, double[] iterations, int size, double iteration) {
+    int found = Arrays.binarySearch(iterations, 0, size, iteration);
+    if (found >= 0) {
+      return values[found];
     }
-    mean = weight * mean + (1 - weight) * value;
-    bias *= weight;
-    return mean / (1 - bias);
+    int next = -found - 1;
+    double share = (iterations[next] - iteration) / (iterations[next] - iterations[next - 1]);
+    return values[next] + share * (values[next - 1] - values[next]);
+  }
+
+  private static boolean hasWeight(double value) {
+    return Math.abs(value) <= LARGEST;
   }
 }

@@ -26,12 +26,14 @@ class ChartFrameBuilderTest {
 
   @Test
   void keepsRawPointsBehindSmoothedOnes() {
-    fill(100);
+    for (int i = 1; i <= 100; i++) {
+      points.add(new Point(1, i, i, i == 50 ? 100 : 1));
+    }
 
     ChartFrame.Curve curve = frame(ValueAxisRange.FROM_ZERO, request(0.9, null)).curves().get(0);
 
     assertThat(curve.faint().max()).isEqualTo(100);
-    assertThat(curve.main().max()).isLessThan(100);
+    assertThat(curve.main().max()).isLessThan(10);
   }
 
   @Test

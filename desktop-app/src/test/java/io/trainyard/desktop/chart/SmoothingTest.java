@@ -3,50 +3,64 @@ package io.trainyard.desktop.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SmoothingTest {
+  private static final int SIZE = 200;
+  private final double[] iterations =
+      IntStream.rangeClosed(1, SIZE).mapToDouble(i -> 10 * i).toArray();
+  private final double[] noise = new Random(1).doubles(SIZE).toArray();
 
   @Test
-  void keepsAConstantUnchanged() {
-    double[] smooth = new Smoothing().smooth(new double[] {2, 2, 2}, 3, 0.9, 0);
-
-    assertThat(smooth).containsExactly(new double[] {2, 2, 2}, within(1e-12));
+  void doesNotLagBehindAStraightLine() {
+    assertThat(smooth(iterations, 0.9)).containsExactly(iterations, within(1e-6));
   }
 
   @Test
-  void weighsEarlierValues() {
-    double[] smooth = new Smoothing().smooth(new double[] {1, 0}, 2, 0.5, 0);
+  void removesMostOfTheNoise() {
+    double[] middle = Arrays.copyOfRange(smooth(noise, 0.9), 50, 150);
 
-    // mean 0.25 of weights that sum up to 0.75
-    assertThat(smooth[1]).isCloseTo(1.0 / 3, within(1e-12));
+    assertThat(middle)
+        .containsExactly(IntStream.range(0, 100).mapToDouble(i -> 0.5).toArray(), within(0.2));
   }
 
-  @Test
-  void skipsAGap() {
-    double[] smooth = new Smoothing().smooth(new double[] {1, Double.NaN, 1}, 3, 0.9, 0);
+  @ParameterizedTest
+  @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY, 1e30})
+  void aValueThatCannotBeAveragedChangesNoOther(double odd) {
+    double[] values = new double[SIZE];
+    Arrays.fill(values, 2);
+    values[50] = odd;
 
-    assertThat(smooth[1]).isNaN();
-    assertThat(smooth[2]).isCloseTo(1, within(1e-12));
+    assertThat(smooth(values, 0.9)).containsExactly(values, within(1e-9));
   }
 
   @Test
   void continuesWithNewValues() {
-    double[] values = {5, 3, 4, 1, 2};
-    Smoothing bit = new Smoothing();
-    bit.smooth(values, 2, 0.8, 0);
+    Smoothing stepwise = new Smoothing();
+    for (int size = 0; size < SIZE; size++) {
+      stepwise.smooth(iterations, noise, size, 0.9, 0);
+    }
 
-    double[] inTwo = bit.smooth(values, 5, 0.8, 0).clone();
-
-    assertThat(inTwo).containsExactly(new Smoothing().smooth(values, 5, 0.8, 0));
+    assertThat(stepwise.smooth(iterations, noise, SIZE, 0.9, 0))
+        .containsExactly(smooth(noise, 0.9));
   }
 
   @Test
-  void startsAgainWhenEarlierValuesOrTheWeightChange() {
+  void startsAgainWhenEarlierValuesOrTheStrengthChange() {
     Smoothing smoothing = new Smoothing();
-    smoothing.smooth(new double[] {9, 9}, 2, 0.8, 0);
+    smoothing.smooth(iterations, iterations, SIZE, 0.9, 0);
 
-    assertThat(smoothing.smooth(new double[] {1, 1}, 2, 0.8, 1)[1]).isCloseTo(1, within(1e-12));
-    assertThat(smoothing.smooth(new double[] {4, 2}, 2, 0, 1)[1]).isEqualTo(2);
+    assertThat(smoothing.smooth(iterations, noise, SIZE, 0.9, 1))
+        .containsExactly(smooth(noise, 0.9));
+    assertThat(smoothing.smooth(iterations, noise, SIZE, 0, 1)).containsExactly(noise);
+  }
+
+  private double[] smooth(double[] values, double strength) {
+    return new Smoothing().smooth(iterations, values, SIZE, strength, 0);
   }
 }

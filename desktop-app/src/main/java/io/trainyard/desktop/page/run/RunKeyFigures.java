@@ -102,6 +102,7 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
             : texts.get("run.figure.stoppedEarly"));
   }
 
+  /** The latest reported loss, at which the curve ends however it is smoothed. */
   private KeyFigure loss() {
     Point last = telemetry.trainingLoss().last();
     Point validation = telemetry.validationLoss().last();

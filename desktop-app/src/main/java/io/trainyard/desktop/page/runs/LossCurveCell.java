@@ -43,7 +43,7 @@ final class LossCurveCell extends TableCell<RunRow, RunEntry> {
   }
 
   private void show(@Nullable Loaded curve) {
-    double[] values = curve == null ? new double[0] : curve.trainingLoss().values();
+    double[] values = curve == null ? new double[0] : curve.trainingLoss().outline();
     line.setVisible(values.length >= 2);
     line.show(values);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.contract.telemetry.Metric;
@@ -25,9 +26,9 @@ class LatestRunMetricsTest {
 
     double[] losses = metrics.losses();
 
-    assertThat(losses).hasSizeBetween(100, 120);
+    assertThat(losses).hasSize(120);
     for (int i = 0; i < losses.length; i++) {
-      assertThat(losses[i] / 1_000_000).isBetween(1.0 * i / 120, (i + 1.0) / 120);
+      assertThat(losses[i] / 1_000_000).isCloseTo(i / 119.0, within(1 / 240.0));
     }
     assertThat(metrics.loss()).isEqualTo(1_000_000);
   }
@@ -48,13 +49,14 @@ class LatestRunMetricsTest {
   }
 
   @Test
-  void showsEachPointOfAShortRun() {
+  void endsAtTheLatestLossAndLeavesOutGaps() {
     add(1, 10, 3);
     add(1, 20, 2);
     add(1, 30, Double.NaN);
     add(1, 40, 1);
 
-    assertThat(metrics.losses()).containsExactly(3, 2, 1);
+    assertThat(metrics.losses()).startsWith(3).endsWith(metrics.loss()).doesNotContain(Double.NaN);
+    assertThat(metrics.loss()).isEqualTo(1);
   }
 
   @Test
@@ -63,7 +65,7 @@ class LatestRunMetricsTest {
     add(1, 20, 9);
     add(2, 20, 2);
 
-    assertThat(metrics.losses()).containsExactly(3, 2);
+    assertThat(metrics.losses()).startsWith(3).endsWith(2);
     metrics.reset();
     assertThat(metrics.losses()).isEmpty();
     assertThat(metrics.loss()).isNaN();

@@ -115,14 +115,24 @@ final class ExampleRun {
       String worker = "worker-" + (3 - attempt);
       points.add(
           new Metric.Iteration(
-              ID, attempt, i, worker, epoch, EPOCHS, i, ITERATIONS, loss, speed, at));
+              ID,
+              attempt,
+              points.size() + 1,
+              worker,
+              epoch,
+              EPOCHS,
+              i,
+              ITERATIONS,
+              loss,
+              speed,
+              at));
       if (i % 430 == 0) {
         double accuracy = 0.9895 - 0.02 * Math.exp(-epoch / 1.5);
         points.add(
             new Metric.Epoch(
                 ID,
                 attempt,
-                i + 1,
+                points.size() + 1,
                 worker,
                 epoch,
                 EPOCHS,

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartFrame;
+import io.trainyard.desktop.chart.ChartLine;
 import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.RunFeedFactory;
@@ -103,6 +104,21 @@ class RunPageTest {
               assertThat(frame().curves().get(0).main().size()).isGreaterThan(200);
             });
     assertThat(onWindow(() -> page.title().getValue())).isEqualTo("fashion-cnn-7");
+  }
+
+  @Test
+  void theLossCurveEndsAtTheKeyFigure() throws Exception {
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(
+            () -> {
+              assertThat(texts()).contains("3 m 10 s", "0.9891");
+              ChartLine curve = frame().curves().get(0).main();
+              assertThat(curve.x()).endsWith(2_580);
+              assertThat(texts())
+                  .containsSequence(
+                      "Training loss", context.texts().formats().loss(curve.y()[curve.size() - 1]));
+            });
   }
 
   @Test
