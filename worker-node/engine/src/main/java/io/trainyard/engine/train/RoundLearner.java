@@ -56,22 +56,13 @@ public final class RoundLearner {
   public Optional<List<LearnedBatch>> learn(Round round, BooleanSupplier stopped)
       throws IOException {
     double usualRate = network.learningRate();
-    if (round.learningRate() == usualRate) {
-      return learnAtItsRate(round, stopped);
-    }
-    network.setLearningRate(round.learningRate());
     try {
-      return learnAtItsRate(round, stopped);
+      return round.shares() == 1
+          ? learner.learn(round, 0, stopped).map(losses -> batches(round, List.of(losses)))
+          : learnShares(round, stopped);
     } finally {
       network.setLearningRate(usualRate);
     }
-  }
-
-  private Optional<List<LearnedBatch>> learnAtItsRate(Round round, BooleanSupplier stopped)
-      throws IOException {
-    return round.shares() == 1
-        ? learner.learn(round, 0, stopped).map(losses -> batches(round, List.of(losses)))
-        : learnShares(round, stopped);
   }
 
   private Optional<List<LearnedBatch>> learnShares(Round round, BooleanSupplier stopped)
@@ -98,8 +89,8 @@ public final class RoundLearner {
       int items = learner.itemsOf(round, i);
       double sum = 0;
       for (int share = 0; share < round.shares(); share++) {
-        int from = round.shareStart(i, items, share);
-        int to = round.shareStart(i, items, share + 1);
+        int from = round.shareStart(items, share);
+        int to = round.shareStart(items, share + 1);
         sum += lossesOfShares.get(share)[i] * (to - from);
       }
       batches.add(

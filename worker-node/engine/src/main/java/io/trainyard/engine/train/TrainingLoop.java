@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import java.util.stream.LongStream;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
@@ -300,15 +301,12 @@ final class TrainingLoop implements RunningTraining {
             updates.iterationsUntilRecorded(iteration + 1));
     long position = epochsDone * job.iterationsPerEpoch() + epochProgress.iterations();
     Hyperparameters now = hyperparameters();
-    RoundPlan plan = RoundPlan.of(job.layout(), now, job.iterationsPerEpoch(), shares);
-    double learningRate = schedule.rate(now.learningRate(), position, now.epochs());
-    return new Round(
-        epochsDone + 1,
-        epochProgress.iterations(),
-        (int) Math.min(left, plan.iterations()),
-        shares,
-        plan.wholeBatches(),
-        learningRate * plan.learningRateFactor());
+    int length = shares == 1 ? 1 : job.layout().architecture().iterationsPerRound();
+    List<Double> rates =
+        LongStream.range(position, position + Math.min(left, length))
+            .mapToObj(at -> schedule.rate(now.learningRate(), at, now.epochs()))
+            .toList();
+    return new Round(epochsDone + 1, epochProgress.iterations(), shares, rates);
   }
 
   private boolean isStopped() {

@@ -66,10 +66,10 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       }
       long first = (round.firstIteration() + i) * batchSize;
       int size = itemsOf(round, i);
-      int from = round.shareStart(i, size, share);
-      int to = round.shareStart(i, size, share + 1);
+      int from = round.shareStart(size, share);
+      int to = round.shareStart(size, share + 1);
       if (to == from) {
-        // Another share has the whole batch, or the batch has fewer items than there are shares.
+        // The batch has fewer items than there are shares.
         network.skipIteration();
         continue;
       }
@@ -77,7 +77,9 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       if (items.isEmpty()) {
         return Optional.empty();
       }
-      losses[i] = learn(loadBatch(items.get(), to - from));
+      Batch part = loadBatch(items.get(), to - from);
+      network.setLearningRate(round.learningRates().get(i));
+      losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part));
     }
     return Optional.of(losses);
   }
@@ -112,10 +114,6 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     timer.time(TrainingPhase.LOAD, () -> from.next(batch));
     position += batch.items();
     return batch;
-  }
-
-  private double learn(Batch items) throws IOException {
-    return timer.time(TrainingPhase.TRAIN, () -> network.learn(items));
   }
 
   /**

@@ -71,9 +71,7 @@ final class LocalHelpers implements HelperWorkers {
 
   private ShareResult learn(Round round, int share, NetworkState start) {
     Network network = Network.initialise(job.layout(), job.hyperparameters());
-    network.setLearningRate(round.learningRate());
     network.restore(start);
-    network.setLearningRate(round.learningRate());
     try (WorkerShareLearner learner =
         new WorkerShareLearner(
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {

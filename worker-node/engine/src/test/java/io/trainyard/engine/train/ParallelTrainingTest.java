@@ -63,15 +63,17 @@ class ParallelTrainingTest {
     assertThat(hash).isEqualTo(hash(train(job, helpers(job, 2, Behaviour.TAKES_NOTHING))));
   }
 
-  @Test
-  void helpersTakeTurnsWithWholeBatches() throws IOException {
-    TrainingJob job = job(ModelType.MLP, new Hyperparameters(1, 1, 0.001, 5));
-    LocalHelpers helping = helpers(job, 2, Behaviour.ANSWERS);
+  @ParameterizedTest
+  @CsvSource({"MLP, 2", "CNN, 4", "LSTM, 2"})
+  void eachIterationHasTheRateThatItHasOnOneWorker(ModelType model, int shares) throws IOException {
+    TrainingJob job = job(model, new Hyperparameters(1, 6, 0.003, 5, Map.of("schedule", "cosine")));
+    LearningRateSchedule alone = LearningRateSchedule.of(job.hyperparameters(), model, 43);
+    LocalHelpers helping = helpers(job, shares, Behaviour.TAKES_NOTHING);
 
-    String hash = hash(train(job, helping));
+    train(job, helping);
 
-    assertThat(helping.rounds).extracting(times -> times.round().wholeBatches()).containsOnly(true);
-    assertThat(hash).isEqualTo(hash(train(job, helpers(job, 2, Behaviour.TAKES_NOTHING))));
+    assertThat(helping.rounds.stream().flatMap(times -> times.round().learningRates().stream()))
+        .isEqualTo(LongStream.range(0, 43).mapToObj(at -> alone.rate(0.003, at, 1)).toList());
   }
 
   @Test

@@ -5,8 +5,8 @@ package io.trainyard.node.helper;
  * one cannot disturb it.
  */
 public record ExchangeKeys(String runId, int attempt) {
-  /** Increase this when the messages change, so that workers of different versions never meet. */
-  private static final int FORMAT = 2;
+  /** Increase this when the messages or the arithmetic of a share change, so that workers of different versions never meet. */
+  private static final int FORMAT = 3;
 
   /** The network from which the current round starts. */
   String network() {

@@ -140,7 +140,6 @@ public final class HelperSession implements Runnable {
     LearningNetwork network = training.network();
     network.restore(
         new NetworkState(arrays[0], arrays[1], job.iteration(), job.round().epoch() - 1));
-    network.setLearningRate(job.round().learningRate());
     Optional<double[]> losses = training.learner().learn(job.round(), job.share(), () -> stopped);
     if (losses.isPresent()) {
       HelperMessage.Learned learned =

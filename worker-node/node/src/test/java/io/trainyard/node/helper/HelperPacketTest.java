@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.train.Round;
@@ -14,7 +15,7 @@ class HelperPacketTest {
       HelperMessage message =
           random.nextBoolean()
               ? new HelperMessage.Learn(
-                  i, new Round(1, i, 10, 2, random.nextBoolean(), random.nextDouble()), 1, 3 * i)
+                  i, new Round(1, i, 2, List.of(random.nextDouble(), random.nextDouble())), 1, 3 * i)
               : new HelperMessage.Available("worker-" + i, random.nextBoolean());
       float[] first = floats(random);
       float[] second = floats(random);

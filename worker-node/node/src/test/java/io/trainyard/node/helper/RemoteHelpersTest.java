@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.model.NetworkState;
@@ -83,7 +84,7 @@ class RemoteHelpersTest {
   }
 
   private static Round round(int shares) {
-    return new Round(1, 0, 10, shares, false, 0.001);
+    return new Round(1, 0, shares, Collections.nCopies(10, 0.001));
   }
 
   private static Optional<Float> parameter(RemoteHelpers helpers) {

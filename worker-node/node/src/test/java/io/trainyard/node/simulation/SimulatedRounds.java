@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation;
 
+import java.util.Collections;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.model.NetworkState;
@@ -56,7 +57,7 @@ final class SimulatedRounds {
     long left = Math.min(perEpoch - inEpoch, untilSteering(from.iteration(), steering));
     int length = (int) Math.min(left, shares == 1 ? 1 : LONGEST);
     int epoch = (int) (from.iteration() / perEpoch) + 1;
-    Round round = new Round(epoch, inEpoch, length, shares, false, from.learningRate());
+    Round round = new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()));
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner

@@ -28,6 +28,7 @@ final class VirtualShareLearner implements ShareLearner {
         return Optional.empty();
       }
       compute.accept(round);
+      network.setLearningRate(round.learningRates().get(i));
       network.learn(round, share);
     }
     return Optional.of(new double[round.iterations()]);

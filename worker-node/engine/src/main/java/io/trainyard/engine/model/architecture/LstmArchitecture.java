@@ -40,9 +40,4 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
       layers.add(i == units.size() - 1 ? new LastTimeStep(layer) : layer);
     }
   }
-
-  @Override
-  public double learningRateFactor() {
-    return 2;
-  }
 }

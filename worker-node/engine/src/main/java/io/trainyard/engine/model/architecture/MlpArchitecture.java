@@ -40,9 +40,4 @@ record MlpArchitecture(List<Integer> units) implements NetworkArchitecture {
   public int iterationsPerRound() {
     return 50;
   }
-
-  @Override
-  public boolean learnsWholeBatches() {
-    return true;
-  }
 }

@@ -37,17 +37,4 @@ public interface NetworkArchitecture {
   default int iterationsPerRound() {
     return 10;
   }
-
-  /**
-   * Whether a few workers take turns with whole batches. This halves the optimizer's steps of each
-   * of them, which is worth it if a step takes long compared with the gradient.
-   */
-  default boolean learnsWholeBatches() {
-    return false;
-  }
-
-  /** By which factor several workers raise the learning rate of Adam. */
-  default double learningRateFactor() {
-    return Math.sqrt(2);
-  }
 }
