@@ -38,10 +38,11 @@ public sealed interface Metric {
   Metric ofRun(String other);
 
   /**
-   * The loss of a batch.
+   * A point of the loss curve.
    *
    * @param totalIterations number of iterations of the whole run
-   * @param loss mean cross-entropy of the batch
+   * @param loss mean cross-entropy of the items since the previous point; from an older worker,
+   *     of the last batch
    * @param imagesPerSecond trained items per second since the previous point
    * @param workers number of workers that learn the run together; null if it is one
    * @param accuracy share of the items of a recent batch that the network classified correctly

@@ -1,13 +1,16 @@
 package io.trainyard.engine.train;
 
+import java.time.Duration;
 import io.trainyard.contract.score.Score;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a training after an iteration; iterations count over all epochs. The loss is the
- * mean cross-entropy of the last batch; the throughput is measured since the last report.
+ * A point of a training's curve. It covers the iterations since the previous one; iterations count
+ * over all epochs.
  *
+ * @param loss the mean over the items of these iterations
  * @param score see {@link io.trainyard.engine.model.Network#trainingScore}
+ * @param age how long ago the iteration was learned; a round reports all its points at its end
  */
 public record IterationReport(
     int epoch,
@@ -16,4 +19,5 @@ public record IterationReport(
     long totalIterations,
     double loss,
     double imagesPerSecond,
-    @Nullable Score score) {}
+    @Nullable Score score,
+    Duration age) {}

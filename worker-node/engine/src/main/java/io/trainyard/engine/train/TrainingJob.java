@@ -16,7 +16,6 @@ import java.util.Optional;
  *     Epochs count from the first one, also if the training continues another
  * @param validation evaluated after each epoch; may be empty
  * @param test evaluated once, at the end
- * @param reportEvery number of iterations between two reports
  * @param resumeFrom the state to resume from, as if the training had never stopped; empty to start
  *     from the beginning
  * @param recordedSteering steering that an earlier attempt applied; what the state does not contain
@@ -28,18 +27,12 @@ public record TrainingJob(
     SplitData training,
     SplitData validation,
     SplitData test,
-    int reportEvery,
     Optional<TrainingSnapshot> resumeFrom,
     List<AppliedSteering> recordedSteering) {
-  public static final int REPORT_EVERY = 10;
-
   public TrainingJob {
     recordedSteering = List.copyOf(recordedSteering);
     if (training.items() < 1) {
       throw new IllegalArgumentException("there is nothing to learn from");
-    }
-    if (reportEvery < 1) {
-      throw new IllegalArgumentException("reportEvery is at least 1, not " + reportEvery);
     }
     resumeFrom.ifPresent(state -> checkPosition(state, hyperparameters, training));
   }
@@ -57,13 +50,8 @@ public record TrainingJob(
         training,
         validation,
         test,
-        REPORT_EVERY,
         Optional.empty(),
         List.of());
-  }
-
-  public TrainingJob reportingEvery(int iterations) {
-    return with(iterations, resumeFrom, recordedSteering);
   }
 
   /**
@@ -76,7 +64,7 @@ public record TrainingJob(
    * @throws IllegalArgumentException if the state cannot belong to this data and batch size
    */
   public TrainingJob resumingFrom(TrainingSnapshot state, List<AppliedSteering> steered) {
-    return with(reportEvery, Optional.of(state), steered);
+    return with(Optional.of(state), steered);
   }
 
   /**
@@ -85,7 +73,7 @@ public record TrainingJob(
    * @param steered in any order; each is applied again before its iteration
    */
   public TrainingJob withRecordedSteering(List<AppliedSteering> steered) {
-    return with(reportEvery, resumeFrom, steered);
+    return with(resumeFrom, steered);
   }
 
   /**
@@ -111,9 +99,9 @@ public record TrainingJob(
   }
 
   private TrainingJob with(
-      int reports, Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
+      Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
     return new TrainingJob(
-        layout, hyperparameters, training, validation, test, reports, state, steering);
+        layout, hyperparameters, training, validation, test, state, steering);
   }
 
   private static void checkPosition(

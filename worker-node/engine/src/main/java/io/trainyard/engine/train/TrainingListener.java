@@ -28,7 +28,7 @@ public interface TrainingListener {
    */
   default void steeringApplied(AppliedSteering steering) {}
 
-  /** Called every {@link TrainingJob#reportEvery()} iterations and after the last one. */
+  /** Called for each point of the curve; {@link LossCurve} decides where they are. */
   default void iterationReported(IterationReport report) {}
 
   /** Called before a checkpoint of the epoch can be taken, so that a resumed one cannot skip it. */

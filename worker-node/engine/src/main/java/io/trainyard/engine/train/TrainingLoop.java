@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.score.Score;
 import java.util.stream.LongStream;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
@@ -40,7 +41,7 @@ final class TrainingLoop implements RunningTraining {
   private final WorkerShareLearner learner;
   private final RoundLearner rounds;
   private final SplitEvaluator splitEvaluator;
-  private final ThroughputMeter throughput;
+  private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final double previousSeconds;
   private int epochsDone;
@@ -48,6 +49,7 @@ final class TrainingLoop implements RunningTraining {
   private EpochProgress epochProgress;
   private double lastLoss;
   private long items;
+  private @Nullable Score trainingScore;
   private Optional<EvaluationResult> validation;
   private final ValidationHistory validations;
   private final WorkerCounts workers;
@@ -65,7 +67,7 @@ final class TrainingLoop implements RunningTraining {
     this.listener = listener;
     this.stopSignal = new SuspensionTimer(stop, ticker);
     this.timer = new PhaseTimer(ticker);
-    this.throughput = new ThroughputMeter(ticker);
+    this.curve = new LossCurve(job.training().items(), job.hyperparameters().batchSize());
     this.updates =
         new HyperparameterUpdates(
             job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
@@ -204,6 +206,9 @@ final class TrainingLoop implements RunningTraining {
     if (epochProgress.iterations() < job.iterationsPerEpoch()) {
       Optional<TrainingOutcome> outcome = trainEpoch();
       if (outcome.isPresent()) {
+        if (!curve.isComplete()) {
+          reportPoint();
+        }
         return outcome;
       }
     }
@@ -250,7 +255,7 @@ final class TrainingLoop implements RunningTraining {
       if (!skipLearned()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
-      throughput.restart();
+      curve.startAt(epochWatch.seconds());
       while (epochProgress.iterations() < job.iterationsPerEpoch()) {
         if (isStopped()) {
           return Optional.of(new TrainingOutcome.Stopped(this));
@@ -273,15 +278,13 @@ final class TrainingLoop implements RunningTraining {
     if (learned.isEmpty()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
-    learned.get().forEach(batch -> throughput.add(batch.items()));
-    for (LearnedBatch batch : learned.get()) {
-      iteration++;
+    curve.roundEnded(learned.get(), epochWatch.seconds());
+    for (int i = 0; i < learned.get().size(); i++) {
+      LearnedBatch batch = learned.get().get(i);
       if (!Double.isFinite(batch.loss())) {
-        return Optional.of(new TrainingOutcome.Diverged(iteration, batch.loss()));
+        return Optional.of(new TrainingOutcome.Diverged(iteration + 1, batch.loss()));
       }
-      items += batch.items();
-      epochProgress = epochProgress.plusBatch(batch.items(), batch.loss());
-      report(batch);
+      count(batch, learner.scoreAt(i));
     }
     listener.checkpointPossible(this, false);
     return Optional.empty();
@@ -311,7 +314,6 @@ final class TrainingLoop implements RunningTraining {
 
   private boolean isStopped() {
     boolean stopRequested = stopSignal.isStopRequested();
-    throughput.exclude(stopSignal.blockedNanos());
     epochWatch.exclude(stopSignal.blockedNanos());
     return stopRequested;
   }
@@ -326,20 +328,30 @@ final class TrainingLoop implements RunningTraining {
     }
   }
 
-  private void report(LearnedBatch batch) {
+  private void count(LearnedBatch batch, @Nullable Score score) {
+    iteration++;
+    items += batch.items();
+    epochProgress = epochProgress.plusBatch(batch.items(), batch.loss());
+    trainingScore = score;
+    curve.add(batch);
     listener.stepDone(TrainingPhase.TRAIN);
-    long total = totalIterations();
-    if (iteration % job.reportEvery() == 0 || iteration == total) {
-      listener.iterationReported(
-          new IterationReport(
-              epochsDone + 1,
-              hyperparameters().epochs(),
-              iteration,
-              total,
-              batch.loss(),
-              throughput.finishInterval(),
-              network.trainingScore()));
+    if (curve.isDue(epochProgress.iterations(), totalIterations())) {
+      reportPoint();
     }
+  }
+
+  private void reportPoint() {
+    LossCurve.Point point = curve.takePoint();
+    listener.iterationReported(
+        new IterationReport(
+            epochsDone + 1,
+            hyperparameters().epochs(),
+            iteration,
+            totalIterations(),
+            point.loss(),
+            point.itemsPerSecond(),
+            trainingScore,
+            point.age()));
   }
 
   private long totalIterations() {

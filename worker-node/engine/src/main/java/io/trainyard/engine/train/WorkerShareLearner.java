@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
@@ -24,6 +25,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   private boolean classesWeighed;
   private final @Nullable PictureAugmenter augmenter;
   private @Nullable ItemStream stream;
+  private @Nullable Score[] scores = new Score[0];
   private int epoch;
   private long position;
 
@@ -60,6 +62,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       return Optional.empty();
     }
     double[] losses = new double[round.iterations()];
+    scores = new Score[losses.length];
     for (int i = 0; i < losses.length; i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
@@ -80,6 +83,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       Batch part = loadBatch(items.get(), to - from);
       network.setLearningRate(round.learningRates().get(i));
       losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part));
+      scores[i] = network.trainingScore();
     }
     return Optional.of(losses);
   }
@@ -104,6 +108,11 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   public int itemsOf(Round round, int iteration) {
     long first = (round.firstIteration() + iteration) * batchSize;
     return (int) Math.min(batchSize, training.items() - first);
+  }
+
+  /** The network's training score at an iteration of the share that was learned last. */
+  @Nullable Score scoreAt(int iteration) {
+    return scores[iteration];
   }
 
   private Batch loadBatch(ItemStream from, int items) throws IOException {

@@ -265,7 +265,6 @@ class ResumeTest {
             new Hyperparameters(3, 32, 0.001, 5),
             streamed ? training.streamed(fetcher) : training.inMemory(),
             streamed ? held.streamed(fetcher) : held.inMemory(),
-            streamed ? held.streamed(fetcher) : held.inMemory())
-        .reportingEvery(1);
+            streamed ? held.streamed(fetcher) : held.inMemory());
   }
 }

@@ -155,7 +155,6 @@ class ResumeWithSettingsTest {
             hyperparameters,
             training.inMemory(),
             new SyntheticDigitChunks(15, 2).inMemory(),
-            new SyntheticDigitChunks(300, 3).inMemory())
-        .reportingEvery(1);
+            new SyntheticDigitChunks(300, 3).inMemory());
   }
 }

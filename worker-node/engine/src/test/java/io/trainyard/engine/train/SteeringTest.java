@@ -73,7 +73,7 @@ class SteeringTest {
     assertThat(finished.hyperparameters().epochs()).isEqualTo(2);
     assertThat(finished.test().items()).isEqualTo(100);
     assertThat(listener.steered).extracting(AppliedSteering::value).containsExactly(2.0);
-    assertThat(listener.iterations.get(7).totalIterations()).isEqualTo(8);
+    assertThat(listener.iterations).extracting(IterationReport::totalIterations).endsWith(8L);
   }
 
   @Test
@@ -188,13 +188,12 @@ class SteeringTest {
 
   private TrainingJob job(int epochs) {
     return TrainingJob.of(
-            NetworkLayout.of(
-                ModelType.MLP, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(ModelType.MLP)),
-            new Hyperparameters(epochs, 32, 0.001, 5),
-            digits,
-            digits,
-            digits)
-        .reportingEvery(1);
+        NetworkLayout.of(
+            ModelType.MLP, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(ModelType.MLP)),
+        new Hyperparameters(epochs, 32, 0.001, 5),
+        digits,
+        digits,
+        digits);
   }
 
   private static InMemorySplitData digits() {

@@ -36,7 +36,7 @@ class TrainerTest {
     assertThat(listener.steps).isEqualTo(LongStream.rangeClosed(1, 16).boxed().toList());
     assertThat(listener.iterations)
         .extracting(IterationReport::iteration)
-        .containsExactly(3L, 6L, 9L, 12L, 15L, 16L);
+        .isEqualTo(listener.steps);
     assertThat(listener.iterations)
         .allSatisfy(
             report -> {
@@ -170,8 +170,7 @@ class TrainerTest {
 
   private TrainingJob job(ModelType model, int epochs, double learningRate) {
     return TrainingJob.of(
-            layout(model), new Hyperparameters(epochs, 32, learningRate, 5), training, held, held)
-        .reportingEvery(3);
+            layout(model), new Hyperparameters(epochs, 32, learningRate, 5), training, held, held);
   }
 
   private static NetworkLayout layout(ModelType model) {

@@ -81,15 +81,22 @@ final class EngineTrainingListener implements TrainingListener {
     reporter.info(
         String.format(
             Locale.ROOT,
-            "epoch %d of %d: loss %.4f%s, %.0f items/s",
+            "epoch %d of %d: %smean loss of the epoch %.4f%s, %.0f items/s",
             report.epoch(),
             report.epochs(),
+            lastLoss(),
             report.trainLoss(),
             report
                 .validation()
                 .map(result -> ", validation " + RunReporter.text(result.score()))
                 .orElse(""),
             report.imagesPerSecond()));
+  }
+
+  /** Where the curve ends; an attempt that resumed with the validation has no point yet. */
+  private String lastLoss() {
+    Double loss = reporter.progress().loss();
+    return loss == null ? "" : String.format(Locale.ROOT, "loss %.4f, ", loss);
   }
 
   @Override

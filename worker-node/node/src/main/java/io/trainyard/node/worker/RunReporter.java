@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import java.time.Instant;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
@@ -26,9 +27,6 @@ import org.slf4j.event.Level;
 final class RunReporter {
   private static final Logger LOG = LoggerFactory.getLogger("run");
 
-  /** A chart cannot show more, and a small model does hundreds of iterations a second. */
-  private static final long MIN_POINT_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
-
   private final AttemptSpec attemptSpec;
   private final String workerId;
   private final Consumer<Metric> metrics;
@@ -36,7 +34,7 @@ final class RunReporter {
   private final LongSupplier nanoTime;
   private final WorkerLoadMeter load = new WorkerLoadMeter();
   private long metricSequence;
-  private long lastPoint = Long.MIN_VALUE;
+  private Instant lastPoint = Instant.MIN;
   private @Nullable RunWorkers workers;
   private @Nullable RunWorkers unsentWorkers;
   private @Nullable CodedReason workerLimit;
@@ -132,7 +130,7 @@ final class RunReporter {
     unsentWorkers = workers;
   }
 
-  /** Sends a metric at most every 50 ms, and for the last iteration. */
+  /** The progress and the metric have the same numbers. */
   void iterationDone(IterationReport report) {
     show(
         RunProgress.Phase.TRAINING,
@@ -142,10 +140,8 @@ final class RunReporter {
         report.totalIterations(),
         report.loss(),
         report.imagesPerSecond());
-    long now = nanoTime.getAsLong();
-    boolean due = lastPoint == Long.MIN_VALUE || now - lastPoint >= MIN_POINT_INTERVAL_NANOS;
-    if (due || report.iteration() == report.totalIterations()) {
-      lastPoint = now;
+    Instant learned = clock.instant().minus(report.age());
+    lastPoint = learned.isAfter(lastPoint) ? learned : lastPoint;
       RunWorkers measured = workers;
       metrics.accept(
           new Metric.Iteration(
@@ -159,13 +155,11 @@ final class RunReporter {
               report.totalIterations(),
               report.loss(),
               report.imagesPerSecond(),
-              clock.instant(),
-              measured == null ? null : measured.count(),
+lastPoint, measured == null ? null : measured.count(),
               rounded(Score.accuracyOf(report.score())),
-              load.measure(now),
+              load.measure(nanoTime.getAsLong()),
               unsentWorkers));
       unsentWorkers = null;
-    }
   }
 
   /** Enough for a chart; all digits would make each metric longer. */

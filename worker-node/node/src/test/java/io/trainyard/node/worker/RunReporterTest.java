@@ -1,5 +1,7 @@
 package io.trainyard.node.worker;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunWorkers;
@@ -15,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RunReporterTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+
   private final List<Metric.Iteration> metrics = new ArrayList<>();
   private long nanos;
   private final RunReporter reporter =
@@ -22,7 +26,7 @@ class RunReporterTest {
           new AttemptSpec("run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of()),
           "worker-1",
           metric -> metrics.add((Metric.Iteration) metric),
-          Clock.systemUTC(),
+          Clock.fixed(NOW, ZoneOffset.UTC),
           () -> nanos);
 
   @Test
@@ -53,14 +57,13 @@ class RunReporterTest {
   }
 
   @Test
-  void sendsOneMetricIn50MillisecondsAndTheLastOne() {
-    report(1, 0.5);
-    report(2, 0.5);
-    nanos = Duration.ofMillis(50).toNanos();
-    report(3, 0.5);
-    report(100, 0.5);
+  void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereLearned() {
+    reporter.iterationDone(new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2)));
+    reporter.iterationDone(new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO));
 
-    assertThat(metrics).extracting(Metric.Iteration::iteration).containsExactly(1L, 3L, 100L);
+    assertThat(metrics).extracting(Metric.Iteration::at).containsExactly(NOW.minusSeconds(2), NOW);
+    assertThat(metrics).extracting(Metric.Iteration::loss).containsExactly(0.9, 0.7);
+    assertThat(reporter.progress().loss()).isEqualTo(0.7);
   }
 
   @Test
@@ -68,9 +71,8 @@ class RunReporterTest {
     RunWorkers two = new RunWorkers(2, 0.06, List.of(new WorkerSpeed("worker-1", 900)));
     report(1, 0.5);
     reporter.workersMeasured(two);
-    for (int iteration = 2; iteration <= 4; iteration++) {
+    for (int iteration = 2; iteration <= 3; iteration++) {
       report(iteration, 0.5);
-      nanos += Duration.ofMillis(50).toNanos();
     }
 
     assertThat(metrics).extracting(Metric.Iteration::workers).containsExactly(null, 2, 2);
@@ -88,6 +90,6 @@ class RunReporterTest {
             100,
             0.5,
             2_000,
-            Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy)));
+            Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy), Duration.ZERO));
   }
 }

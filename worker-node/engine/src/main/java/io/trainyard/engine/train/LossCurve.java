@@ -1,0 +1,94 @@
+package io.trainyard.engine.train;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Sums up iterations into the points of a training's curve. Every iteration is part of one point,
+ * and every epoch ends with one. Times are those in which the iterations were learned, so it does
+ * not matter that a round delivers them all at its end. Not thread-safe.
+ */
+final class LossCurve {
+  private static final int USUAL_STEP = 10;
+
+  /** A short training takes smaller steps, so that it has this number of points. */
+  private static final int FEWEST_POINTS = 50;
+
+  /** A chart cannot show more, and a small network makes thousands of iterations a second. */
+  private static final double SHORTEST_SECONDS = 0.05;
+
+  /** However fast it is, a long training keeps this number of points. */
+  private static final int KEPT_POINTS = 500;
+
+  private final long iterationsPerEpoch;
+  private final boolean endsWithSmallBatch;
+  private double roundEnd;
+  private double secondsPerItem;
+  private long itemsToCome;
+  private int iterations;
+  private long items;
+  private double loss;
+  private double seconds;
+
+  /**
+   * @param loss the mean over the items since the previous point
+   * @param age how long before the end of its round the point was reached
+   */
+  record Point(double loss, double itemsPerSecond, Duration age) {}
+
+  LossCurve(long trainingItems, int batchSize) {
+    long rest = trainingItems % batchSize;
+    this.iterationsPerEpoch = (trainingItems + batchSize - 1) / batchSize;
+    this.endsWithSmallBatch = rest > 0 && 2 * rest < batchSize;
+  }
+
+  /** The next round starts at this time, in seconds on a clock that stops for suspensions. */
+  void startAt(double now) {
+    roundEnd = now;
+  }
+
+  /** Spreads the time since the previous round over the batches, which are to be added next. */
+  void roundEnded(List<LearnedBatch> batches, double now) {
+    itemsToCome = batches.stream().mapToLong(LearnedBatch::items).sum();
+    secondsPerItem = Math.max(0, now - roundEnd) / itemsToCome;
+    roundEnd = now;
+  }
+
+  void add(LearnedBatch batch) {
+    iterations++;
+    items += batch.items();
+    itemsToCome -= batch.items();
+    loss += batch.loss() * batch.items();
+    seconds += secondsPerItem * batch.items();
+  }
+
+  /**
+   * Whether a point ends with the batch that was added last.
+   *
+   * @param inEpoch the number of that batch within its epoch, from 1
+   * @param total the iterations of the whole training
+   */
+  boolean isDue(long inEpoch, long total) {
+    long left = iterationsPerEpoch - inEpoch;
+    long step = Math.max(1, Math.min(USUAL_STEP, total / FEWEST_POINTS));
+    // The mean of a few items at the end of an epoch would be a spike.
+    boolean leavesLittle = 2 * left < step || (left == 1 && endsWithSmallBatch);
+    boolean longEnough = seconds >= SHORTEST_SECONDS || iterations >= total / KEPT_POINTS;
+    return left == 0 || (inEpoch % step == 0 && longEnough && !leavesLittle);
+  }
+
+  /** Whether all iterations are part of a point that was taken. */
+  boolean isComplete() {
+    return iterations == 0;
+  }
+
+  Point takePoint() {
+    Duration age = Duration.ofNanos(Math.round(itemsToCome * secondsPerItem * 1e9));
+    Point point = new Point(loss / items, items / Math.max(1e-9, seconds), age);
+    iterations = 0;
+    items = 0;
+    loss = 0;
+    seconds = 0;
+    return point;
+  }
+}
