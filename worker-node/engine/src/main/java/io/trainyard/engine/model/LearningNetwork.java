@@ -16,6 +16,9 @@ public interface LearningNetwork {
   /** Copies everything that learning changes. */
   NetworkState state();
 
+  /** The state without a copy, only to be read: it changes with the next step. */
+  NetworkState liveState();
+
   /** Restores a copy; learning continues as if it had never stopped. */
   void restore(NetworkState state);
 }

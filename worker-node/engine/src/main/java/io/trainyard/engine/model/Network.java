@@ -180,7 +180,8 @@ public final class Network implements LearningNetwork {
   }
 
   /** The state without a copy: it changes with the next step and ends with this network. */
-  NetworkState liveState() {
+  @Override
+  public NetworkState liveState() {
     return new NetworkState(
         liveParameters(),
         live(network.getUpdater().getStateViewArray()),

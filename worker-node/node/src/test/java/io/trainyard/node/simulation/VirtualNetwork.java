@@ -64,6 +64,11 @@ final class VirtualNetwork implements LearningNetwork {
   }
 
   @Override
+  public NetworkState liveState() {
+    return state();
+  }
+
+  @Override
   public void restore(NetworkState state) {
     float[] parameters = state.parameters().toArray();
     first = (int) parameters[0];
