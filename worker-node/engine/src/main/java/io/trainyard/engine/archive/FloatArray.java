@@ -13,6 +13,9 @@ public final class FloatArray {
   /** 24 MB. The arrays that workers exchange are smaller, and are needed in the heap. */
   static final int MOST_IN_HEAP = 6_000_000;
 
+  /** So many values are copied at a time; they fit into the processor's cache. */
+  public static final int BLOCK = 4096;
+
   private final FloatBuffer values;
 
   /** Where the values are if they are not in the heap. */
@@ -28,6 +31,12 @@ public final class FloatArray {
     return length <= MOST_IN_HEAP
         ? of(new float[length])
         : at(new FloatPointer((long) length), length);
+  }
+
+  public static FloatArray zeros(int length) {
+    FloatArray zeros = allocate(length);
+    zeros.clear();
+    return zeros;
   }
 
   /** The given values, which are not copied. */
@@ -81,6 +90,28 @@ public final class FloatArray {
     } finally {
       Reference.reachabilityFence(this);
     }
+  }
+
+  /** Sets all values to zero. */
+  public void clear() {
+    float[] zeros = new float[BLOCK];
+    for (int first = 0; first < length(); first += BLOCK) {
+      put(first, zeros, Math.min(BLOCK, length() - first));
+    }
+  }
+
+  /** Whether no value is NaN or infinite. */
+  public boolean isFinite() {
+    float[] block = new float[BLOCK];
+    for (int first = 0; first < length(); first += BLOCK) {
+      get(first, block, Math.min(BLOCK, length() - first));
+      for (float value : block) {
+        if (!Float.isFinite(value)) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** The values in the heap; copied only if they are not there already. */

@@ -33,6 +33,11 @@ public record Classes(int count) implements Target {
   }
 
   @Override
+  public double guessingLoss() {
+    return Math.log(count);
+  }
+
+  @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.MCXENT)
         .nOut(count)

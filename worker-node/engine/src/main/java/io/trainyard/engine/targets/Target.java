@@ -17,6 +17,9 @@ public sealed interface Target permits Classes {
   /** What scores measure. */
   ScoreMetric metric();
 
+  /** The loss of a network that knows nothing and says so. */
+  double guessingLoss();
+
   /** The last layer, with its activation and loss. */
   OutputLayer.Builder outputLayer();
 

@@ -1,8 +1,7 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.score.Score;
-import java.util.stream.LongStream;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Score;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one training on the calling thread. */
@@ -53,6 +53,8 @@ final class TrainingLoop implements RunningTraining {
   private Optional<EvaluationResult> validation;
   private final ValidationHistory validations;
   private final WorkerCounts workers;
+  private final ExplosionDetector explosion;
+  private final FallbackNetwork fallback;
 
   TrainingLoop(
       TrainingJob job,
@@ -89,6 +91,8 @@ final class TrainingLoop implements RunningTraining {
     this.validation = from.validation();
     this.validations = new ValidationHistory(job);
     this.workers = new WorkerCounts(helpers, from.workers());
+    this.explosion = new ExplosionDetector(job.layout().target().guessingLoss(), lastLoss);
+    this.fallback = new FallbackNetwork(network, explosion);
   }
 
   private void restore(NetworkState state) {
@@ -130,7 +134,8 @@ final class TrainingLoop implements RunningTraining {
   /** Releases the network unless the outcome has it. */
   TrainingOutcome run() throws IOException {
     boolean inUse = false;
-    try {
+    try (fallback) {
+      updateFallback(epochProgress.iterations() == 0 ? validation : Optional.empty());
       TrainingOutcome outcome = runEpochs();
       inUse = !(outcome instanceof TrainingOutcome.Diverged);
       return outcome;
@@ -180,7 +185,7 @@ final class TrainingLoop implements RunningTraining {
       return new TrainingOutcome.Stopped(this);
     }
     if (test.get().hasDiverged()) {
-      return new TrainingOutcome.Diverged(iteration, test.get().loss());
+      return diverged(iteration, test.get().loss());
     }
     return new TrainingOutcome.Finished(
         network,
@@ -194,6 +199,21 @@ final class TrainingLoop implements RunningTraining {
         hyperparameters(),
         workers.changes(),
         timer.times());
+  }
+
+  private TrainingOutcome diverged(long at, double loss) {
+    TrainingProgress end = TrainingProgress.atEndOfEpoch(epochsDone, at, updates.applied());
+    return new TrainingOutcome.Diverged(
+        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(end));
+  }
+
+  private void updateFallback(Optional<EvaluationResult> result) {
+    FloatArray best = validations.bestParameters();
+    if (best != null) {
+      BestEpoch epoch = validations.best().orElseThrow();
+      fallback.borrow(epoch.epoch() * job.iterationsPerEpoch(), epoch, best);
+    }
+    fallback.offer(iteration, result);
   }
 
   private boolean hasNextEpoch() {
@@ -212,6 +232,18 @@ final class TrainingLoop implements RunningTraining {
         return outcome;
       }
     }
+    // A ReLU can hide a NaN from the loss.
+    if (!network.liveState().parameters().isFinite()) {
+      return Optional.of(diverged(iteration, Double.NaN));
+    }
+    boolean lastChance =
+        epochsDone + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
+    return explosion.hasExploded(lastChance)
+        ? Optional.of(diverged(iteration, explosion.recentLoss()))
+        : validate();
+  }
+
+  private Optional<TrainingOutcome> validate() throws IOException {
     Optional<EvaluationResult> result = Optional.empty();
     if (job.validation().items() > 0) {
       result = splitEvaluator.evaluate(job.validation(), TrainingPhase.VALIDATE);
@@ -219,7 +251,7 @@ final class TrainingLoop implements RunningTraining {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       if (result.get().hasDiverged()) {
-        return Optional.of(new TrainingOutcome.Diverged(iteration, result.get().loss()));
+        return Optional.of(diverged(iteration, result.get().loss()));
       }
     }
     finishEpoch(result);
@@ -235,6 +267,7 @@ final class TrainingLoop implements RunningTraining {
     epochWatch.reset();
     validation = result;
     result.ifPresent(now -> validations.add(epochsDone, now, network));
+    updateFallback(result);
     boolean ends = validations.isPatienceUsedUp(epochsDone);
     listener.epochDone(
         new EpochReport(
@@ -282,10 +315,14 @@ final class TrainingLoop implements RunningTraining {
     for (int i = 0; i < learned.get().size(); i++) {
       LearnedBatch batch = learned.get().get(i);
       if (!Double.isFinite(batch.loss())) {
-        return Optional.of(new TrainingOutcome.Diverged(iteration + 1, batch.loss()));
+        return Optional.of(diverged(iteration + 1, batch.loss()));
       }
       count(batch, learner.scoreAt(i));
+      if (explosion.hasExploded(false)) {
+        return Optional.of(diverged(iteration, explosion.recentLoss()));
+      }
     }
+    fallback.roundDone(iteration);
     listener.checkpointPossible(this, false);
     return Optional.empty();
   }
@@ -322,6 +359,7 @@ final class TrainingLoop implements RunningTraining {
     int begun = epochProgress.iterations() > 0 ? epochsDone + 1 : epochsDone;
     for (AppliedSteering steering : updates.applyDue(keys, iteration + 1, begun)) {
       if (steering.key() == SteerableHyperparameter.LEARNING_RATE) {
+        fallback.offer(iteration, Optional.empty());
         network.setLearningRate(steering.value());
       }
       listener.steeringApplied(steering);
@@ -334,6 +372,7 @@ final class TrainingLoop implements RunningTraining {
     epochProgress = epochProgress.plusBatch(batch.items(), batch.loss());
     trainingScore = score;
     curve.add(batch);
+    explosion.add(batch.loss());
     listener.stepDone(TrainingPhase.TRAIN);
     if (curve.isDue(epochProgress.iterations(), totalIterations())) {
       reportPoint();

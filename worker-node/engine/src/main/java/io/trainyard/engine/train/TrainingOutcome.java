@@ -68,6 +68,25 @@ public sealed interface TrainingOutcome {
     }
   }
 
-  /** The loss became NaN or infinite, so further learning would be useless. */
-  record Diverged(long iteration, double loss) implements TrainingOutcome {}
+  /**
+   * The loss became NaN or infinite, or has exploded, so further learning would be useless.
+   *
+   * @param learningRate the last one that was set, without its schedule
+   * @param kept empty if the training diverged from its start
+   */
+  record Diverged(long iteration, double loss, double learningRate, Optional<KeptNetwork> kept)
+      implements TrainingOutcome {
+    @Override
+    public void release() {
+      kept.ifPresent(network -> network.state().network().release());
+    }
+  }
+
+  /**
+   * The best network of a training that has diverged.
+   *
+   * @param state from which a new training can continue with the next epoch
+   * @param iteration after which the network had these parameters
+   */
+  record KeptNetwork(TrainingSnapshot state, long iteration) {}
 }

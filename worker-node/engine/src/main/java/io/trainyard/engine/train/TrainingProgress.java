@@ -74,6 +74,11 @@ public record TrainingProgress(
 
   /** For a network from another training, of which only the counts are known. */
   static TrainingProgress atEndOfEpoch(int epochsDone, long iteration) {
+    return atEndOfEpoch(epochsDone, iteration, List.of());
+  }
+
+  static TrainingProgress atEndOfEpoch(
+      int epochsDone, long iteration, List<AppliedSteering> applied) {
     return new TrainingProgress(
         epochsDone,
         iteration,
@@ -83,7 +88,7 @@ public record TrainingProgress(
         0,
         Optional.empty(),
         Optional.empty(),
-        List.of(),
+        applied,
         List.of(),
         null);
   }

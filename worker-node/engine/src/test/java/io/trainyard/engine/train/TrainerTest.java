@@ -13,6 +13,7 @@ import io.trainyard.engine.model.NetworkState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -96,8 +97,7 @@ class TrainerTest {
   }
 
   @Test
-  void reportsDivergenceThatOnlyTheValidationShows() throws IOException {
-    // After the epoch's last iteration only the validation can detect it.
+  void reportsDivergenceInTheLastStepOfAnEpoch() throws IOException {
     TrainingListener spoiling =
         new TrainingListener() {
           @Override
@@ -111,7 +111,8 @@ class TrainerTest {
     TrainingOutcome outcome =
         trainer.train(job(ModelType.MLP, 2, 0.001), spoiling, StopSignal.none());
 
-    assertThat(outcome).isEqualTo(new TrainingOutcome.Diverged(8, Double.NaN));
+    assertThat(outcome)
+        .isEqualTo(new TrainingOutcome.Diverged(8, Double.NaN, 0.001, Optional.empty()));
   }
 
   @ParameterizedTest
@@ -170,7 +171,7 @@ class TrainerTest {
 
   private TrainingJob job(ModelType model, int epochs, double learningRate) {
     return TrainingJob.of(
-            layout(model), new Hyperparameters(epochs, 32, learningRate, 5), training, held, held);
+        layout(model), new Hyperparameters(epochs, 32, learningRate, 5), training, held, held);
   }
 
   private static NetworkLayout layout(ModelType model) {

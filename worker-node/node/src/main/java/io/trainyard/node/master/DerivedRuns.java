@@ -16,9 +16,13 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.SaferLearningRate;
 import io.trainyard.node.service.Datasets;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,17 +50,26 @@ final class DerivedRuns {
   }
 
   /**
-   * Adds epochs after the one in which the parent ended, and keeps its last learning rate. If the
-   * parent ended within an epoch, that epoch is completed first.
+   * Adds epochs after the one in which the parent ended, and keeps its last learning rate unless it
+   * diverged. If the parent ended within an epoch, that epoch is completed first.
    */
   NewRun continueRun(Run parent, ContinueRequest request) {
     requireEnded(parent, "change its number of epochs instead");
     Checkpoint from = request.startsFromBest() ? bestNetwork(parent) : lastCheckpoint(parent);
     int epochs = from.epoch() + request.epochs();
     Hyperparameters settings = parent.spec().hyperparameters().withEpochs(epochs);
-    Double rate = appliedValue(parent, SteerKey.LEARNING_RATE);
-    return newRun(
-        parent, rate == null ? settings : settings.withLearningRate(rate), Kind.CONTINUE, from);
+    return newRun(parent, settings.withLearningRate(nextRate(parent)), Kind.CONTINUE, from);
+  }
+
+  /** With its last rate, a run that has diverged would do so again. */
+  private static double nextRate(Run parent) {
+    double submitted = parent.spec().hyperparameters().learningRate();
+    double last =
+        Objects.requireNonNullElse(appliedValue(parent, SteerKey.LEARNING_RATE), submitted);
+    boolean diverged =
+        parent.phase() instanceof RunPhase.Failed failed
+            && failed.error().code().equals(EndReasons.DIVERGED);
+    return diverged ? SaferLearningRate.of(submitted, last) : last;
   }
 
   /** Changed settings, from the beginning. The parent may be in any state. */

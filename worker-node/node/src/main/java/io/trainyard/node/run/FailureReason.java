@@ -13,15 +13,11 @@ public final class FailureReason {
 
   private FailureReason() {}
 
-  /** The loss has become NaN or infinite. */
-  public static RunError diverged(double loss, long iteration) {
+  /** The loss has become NaN or infinite, or has exploded. */
+  public static RunError diverged(double loss, long iteration, String remedy) {
     return new RunError(
         EndReasons.DIVERGED,
-        "The loss became "
-            + loss
-            + " at iteration "
-            + iteration
-            + "; a lower learning rate may help.",
+        "The loss became " + loss + " at iteration " + iteration + "; " + remedy,
         null,
         CodedReason.of(ReasonCode.DIVERGED, Double.toString(loss), iteration));
   }

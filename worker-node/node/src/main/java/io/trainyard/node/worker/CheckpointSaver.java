@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,23 +110,33 @@ final class CheckpointSaver {
    * is unavailable, until an immediate stop is requested.
    */
   void saveNow(RunningTraining training, TrainingControl control) {
+    saveNow(training.progress(), training::copyState, control);
+  }
+
+  /**
+   * @param state gives a copy, which is released afterwards
+   * @return false if a checkpoint of this iteration exists already
+   */
+  boolean saveNow(
+      TrainingProgress progress, Supplier<TrainingSnapshot> state, TrainingControl control) {
     control.retryUntilImmediateStop(
         () -> {
           currentSave.join();
           return null;
         });
-    if (training.progress().iteration() <= newestIteration) {
-      return;
+    if (progress.iteration() <= newestIteration) {
+      return false;
     }
     long start = System.nanoTime();
-    boolean epochEnded = training.progress().epoch().iterations() == 0;
-    TrainingSnapshot copy = training.copyState();
+    boolean epochEnded = progress.epoch().iterations() == 0;
+    TrainingSnapshot copy = state.get();
     try {
       control.retryUntilImmediateStop(
           () -> {
             store(copy, epochEnded, start);
             return null;
           });
+      return true;
     } finally {
       copy.network().release();
     }

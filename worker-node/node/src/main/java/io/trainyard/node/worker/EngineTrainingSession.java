@@ -15,13 +15,13 @@ import io.trainyard.node.dataset.LoadedDataset;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
 import io.trainyard.node.helper.WorkerLimit;
-import io.trainyard.node.run.FailureReason;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,7 +258,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       }
       return outcome instanceof TrainingOutcome.Finished finished
           ? finish(submitted, finished, loadSeconds)
-          : diverged((TrainingOutcome.Diverged) outcome);
+          : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
       outcome.release();
@@ -309,9 +309,27 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     return new SessionOutcome.Finished(result);
   }
 
-  private static SessionOutcome diverged(TrainingOutcome.Diverged diverged) {
+  private SessionOutcome diverged(TrainingOutcome.Diverged diverged, CheckpointSaver saver) {
+    Optional<Long> stored =
+        diverged
+            .kept()
+            .filter(kept -> store(kept, saver))
+            .map(TrainingOutcome.KeptNetwork::iteration);
     return new SessionOutcome.PermanentFailure(
-        FailureReason.diverged(diverged.loss(), diverged.iteration()), diverged.iteration());
+        DivergenceAdvice.of(attemptSpec, diverged, stored), diverged.iteration());
+  }
+
+  /** A run that has failed keeps only its newest checkpoint, so the best network becomes that. */
+  private boolean store(TrainingOutcome.KeptNetwork kept, CheckpointSaver saver) {
+    reporter.enterPhase(RunProgress.Phase.SAVING);
+    try {
+      return saver.saveNow(kept.state().progress(), kept::state, control);
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      reporter.warn("the best network could not be stored: " + e.getMessage());
+      return false;
+    }
   }
 
   private ModelProvenance provenance(DatasetManifest manifest) {

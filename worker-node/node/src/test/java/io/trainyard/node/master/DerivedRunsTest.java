@@ -147,13 +147,28 @@ class DerivedRunsTest {
     steer("a", owner, SteerKey.LEARNING_RATE, 0.5);
     scenario.then(new SteerRequested("a", SteerKey.EPOCHS, 50));
     scenario.then(new CheckpointSaved("a", 1, owner, SAVED));
-    scenario.then(new Failed("a", 1, owner, new RunError("DIVERGED", "why"), 20));
+    scenario.then(new Failed("a", 1, owner, new RunError("OUT_OF_MEMORY", "why"), 20));
 
     Run run = submissions.continueRun("a", new ContinueRequest(2), null);
 
     assertThat(run.submission().startFrom()).isEqualTo(SAVED);
     assertThat(run.spec().hyperparameters().epochs()).isEqualTo(SAVED.epoch() + 2);
     assertThat(run.spec().hyperparameters().learningRate()).isEqualTo(0.5);
+  }
+
+  @Test
+  void continuationOfADivergedRunHasALowerRate() {
+    Owner owner = scenario.worker("worker-1");
+    scenario.running("a", owner);
+    steer("a", owner, SteerKey.LEARNING_RATE, 5);
+    scenario.then(new CheckpointSaved("a", 1, owner, SAVED));
+    scenario.then(new Failed("a", 1, owner, new RunError("DIVERGED", "why"), 20));
+
+    Run run = submissions.continueRun("a", new ContinueRequest(2), null);
+
+    assertThat(run.submission().startFrom()).isEqualTo(SAVED);
+    assertThat(run.spec().hyperparameters().learningRate())
+        .isEqualTo(scenario.run("a").spec().hyperparameters().learningRate());
   }
 
   @Test

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailureReasonTest {
   @Test
   void carriesTheLossAndTheIterationOfADivergedRun() {
-    assertThat(FailureReason.diverged(Double.NaN, 1_234).codedReason())
+    assertThat(FailureReason.diverged(Double.NaN, 1_234, "lower the rate.").codedReason())
         .isEqualTo(CodedReason.of(ReasonCode.DIVERGED, "NaN", 1_234L));
-    assertThat(FailureReason.diverged(Double.NEGATIVE_INFINITY, 1).codedReason())
+    assertThat(FailureReason.diverged(Double.NEGATIVE_INFINITY, 1, "lower the rate.").codedReason())
         .isEqualTo(CodedReason.of(ReasonCode.DIVERGED, "-Infinity", 1L));
   }
 

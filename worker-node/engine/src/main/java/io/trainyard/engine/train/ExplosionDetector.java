@@ -1,0 +1,63 @@
+package io.trainyard.engine.train;
+
+/**
+ * Tells a loss that has exploded from one with a spike. An exploded loss stays finite, because that
+ * of an item is clipped at about 23. It counts high batches against the others instead of averaging
+ * them, because one item of a rare class with a large weight can dominate a mean. Not thread-safe.
+ */
+final class ExplosionDetector {
+  /** The right answer then gets a fiftieth of the probability that guessing gives it. */
+  private static final double ABOVE_GUESSING = 4;
+
+  /** Shares of the loss of guessing. Huge steps kill all units, and the network guesses again. */
+  private static final double LEARNED = 0.4;
+
+  private static final double FORGOTTEN = 0.9;
+
+  /** Adam's first steps on large pictures make a spike of about ten iterations. */
+  private static final int SPIKE = 10;
+
+  private static final int EXPLOSION = 30;
+
+  private final double guessing;
+  private double recentMean;
+  private boolean learned;
+  private int highBatches;
+
+  /**
+   * @param lastLoss the mean of the last finished epoch; 0 if there is none
+   */
+  ExplosionDetector(double guessing, double lastLoss) {
+    this.guessing = guessing;
+    this.recentMean = lastLoss > 0 ? lastLoss : guessing;
+  }
+
+  void add(double lossOfBatch) {
+    learned |= recentMean < LEARNED * guessing;
+    recentMean += (lossOfBatch - recentMean) / EXPLOSION;
+    boolean high =
+        isFarAboveGuessing(lossOfBatch) || (learned && lossOfBatch > FORGOTTEN * guessing);
+    highBatches = Math.max(0, highBatches + (high ? 1 : -1));
+  }
+
+  boolean isFarAboveGuessing(double loss) {
+    return loss > guessing + ABOVE_GUESSING;
+  }
+
+  /** A moving average, with two decimals. */
+  double recentLoss() {
+    return Math.rint(recentMean * 100) / 100;
+  }
+
+  /** Whether nothing points to an explosion. */
+  boolean isCalm() {
+    return highBatches == 0;
+  }
+
+  /**
+   * @param lastChance whether the training ends, so that the network cannot recover
+   */
+  boolean hasExploded(boolean lastChance) {
+    return highBatches >= (lastChance ? SPIKE : EXPLOSION);
+  }
+}

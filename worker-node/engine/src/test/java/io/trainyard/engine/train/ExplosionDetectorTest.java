@@ -1,0 +1,46 @@
+package io.trainyard.engine.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+class ExplosionDetectorTest {
+  @Test
+  void findsALossThatStaysNearTheClip() {
+    assertThat(alarm(2, i -> 11.5)).isEqualTo(30);
+    assertThat(alarm(1_000, i -> 23)).isEqualTo(30);
+  }
+
+  @Test
+  void findsANetworkThatGuessesAgainAfterItHasLearned() {
+    assertThat(alarm(10, i -> i <= 500 ? 0.1 : 2.3)).isEqualTo(530);
+  }
+
+  @Test
+  void toleratesShortSpikes() {
+    assertThat(alarm(10, i -> i % 200 < 20 ? 18 : 0.2)).isZero();
+  }
+
+  @Test
+  void toleratesBatchesWithAHeavilyWeightedItem() {
+    assertThat(alarm(2, i -> i % 3 == 0 ? 400 : 0.05)).isZero();
+  }
+
+  @Test
+  void toleratesANetworkThatLearnsManyClassesSlowly() {
+    assertThat(alarm(1_000, i -> 8 - i / 1_000.0)).isZero();
+  }
+
+  /** The iteration after which the loss counts as exploded; 0 if it never does. */
+  private static int alarm(int classes, IntToDoubleFunction loss) {
+    ExplosionDetector detector = new ExplosionDetector(Math.log(classes), 0);
+    for (int i = 1; i <= 2_000; i++) {
+      detector.add(loss.applyAsDouble(i));
+      if (detector.hasExploded(false)) {
+        return i;
+      }
+    }
+    return 0;
+  }
+}
