@@ -23,7 +23,6 @@ final class ChunkWindow implements AutoCloseable {
   private final List<Chunk> heapChunks = new ArrayList<>();
   private final int[] firstItemOfHeapChunk;
   private @Nullable ChunkFile file;
-  private int chunks;
   private int items;
   private int itemsInFile;
   private boolean warned;
@@ -40,8 +39,8 @@ final class ChunkWindow implements AutoCloseable {
     this.firstItemOfHeapChunk = new int[capacity];
   }
 
-  boolean isFull() {
-    return chunks == capacity;
+  int capacity() {
+    return capacity;
   }
 
   int items() {
@@ -56,7 +55,6 @@ final class ChunkWindow implements AutoCloseable {
       firstItemOfHeapChunk[heapChunks.size()] = items;
       heapChunks.add(chunk);
     }
-    chunks++;
     items += chunk.items();
   }
 
@@ -93,7 +91,6 @@ final class ChunkWindow implements AutoCloseable {
   void clear() {
     heapChunks.forEach(recycler);
     heapChunks.clear();
-    chunks = 0;
     items = 0;
     itemsInFile = 0;
   }

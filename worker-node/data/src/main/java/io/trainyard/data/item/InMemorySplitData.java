@@ -79,5 +79,14 @@ public final class InMemorySplitData implements SplitData {
       position += skipped;
       return skipped;
     }
+
+    @Override
+    public boolean rewind(long count) {
+      if (count > position) {
+        return false;
+      }
+      position -= (int) count;
+      return true;
+    }
   }
 }

@@ -20,6 +20,13 @@ public interface ItemStream extends AutoCloseable {
    */
   long skip(long items) throws IOException;
 
+  /**
+   * Goes back, so that the last items are read again.
+   *
+   * @return false, without any effect, if these items are not at hand any more
+   */
+  boolean rewind(long items);
+
   @Override
   default void close() {}
 }

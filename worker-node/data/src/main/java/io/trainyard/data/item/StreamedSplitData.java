@@ -1,6 +1,7 @@
 package io.trainyard.data.item;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,9 @@ public final class StreamedSplitData implements SplitData {
   private final int window;
   private final Executor fetcher;
   private final @Nullable TemporaryFiles files;
+
+  /** The items of each chunk that a pass has loaded, else 0. */
+  private final AtomicIntegerArray chunkSizes;
 
   /** Keeps the window in memory. */
   public StreamedSplitData(ChunkSource source, long items, int window, Executor fetcher) {
@@ -39,6 +43,12 @@ public final class StreamedSplitData implements SplitData {
     this.window = window;
     this.fetcher = fetcher;
     this.files = files;
+    this.chunkSizes = new AtomicIntegerArray(source.chunks());
+  }
+
+  /** The number of chunks that are shuffled together. The order of the items depends on it. */
+  public int window() {
+    return window;
   }
 
   @Override
@@ -51,11 +61,12 @@ public final class StreamedSplitData implements SplitData {
     int chunks = Math.min(window, source.chunks());
     // A single chunk passes through memory anyway.
     ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null, source::recycle);
-    return WindowedItemStream.shuffled(source, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
+    return WindowedItemStream.shuffled(
+        source, chunkSizes, chunkWindow, fetcher, SeedMixer.mix(seed, epoch));
   }
 
   @Override
   public ItemStream inOrder() {
-    return WindowedItemStream.inOrder(source, fetcher);
+    return WindowedItemStream.inOrder(source, chunkSizes, fetcher);
   }
 }

@@ -2,29 +2,41 @@ package io.trainyard.data.item;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Streams the items of a window of chunks at a time and loads the next chunk meanwhile. */
 final class WindowedItemStream implements ItemStream {
   private final ChunkSource source;
+  private final AtomicIntegerArray chunkSizes;
   private final ChunkWindow window;
   private final Executor fetcher;
   private final @Nullable SplittableRandom random;
   private final int[] chunkOrder;
-  private int nextChunk;
+  private int firstChunk;
+  private int endChunk;
+  private int windowItems;
+  private boolean loaded;
+  private int prefetchedAt;
   private @Nullable CompletableFuture<Chunk> prefetchedChunk;
   private int[] itemOrder = new int[0];
   private int position;
 
   private WindowedItemStream(
-      ChunkSource source, ChunkWindow window, Executor fetcher, @Nullable SplittableRandom random) {
+      ChunkSource source,
+      AtomicIntegerArray chunkSizes,
+      ChunkWindow window,
+      Executor fetcher,
+      @Nullable SplittableRandom random) {
     this.source = source;
+    this.chunkSizes = chunkSizes;
     this.window = window;
     this.fetcher = fetcher;
     this.random = random;
@@ -32,24 +44,33 @@ final class WindowedItemStream implements ItemStream {
     if (random != null) {
       Shuffle.shuffle(chunkOrder, random);
     }
-    fetchAhead();
+    fetchAhead(0);
   }
 
   static WindowedItemStream shuffled(
-      ChunkSource source, ChunkWindow window, Executor fetcher, long seed) {
-    return new WindowedItemStream(source, window, fetcher, new SplittableRandom(seed));
+      ChunkSource source,
+      AtomicIntegerArray chunkSizes,
+      ChunkWindow window,
+      Executor fetcher,
+      long seed) {
+    return new WindowedItemStream(source, chunkSizes, window, fetcher, new SplittableRandom(seed));
   }
 
-  static WindowedItemStream inOrder(ChunkSource source, Executor fetcher) {
-    return new WindowedItemStream(source, new ChunkWindow(1, null, source::recycle), fetcher, null);
+  static WindowedItemStream inOrder(
+      ChunkSource source, AtomicIntegerArray chunkSizes, Executor fetcher) {
+    return new WindowedItemStream(
+        source, chunkSizes, new ChunkWindow(1, null, source::recycle), fetcher, null);
   }
 
   @Override
   public boolean next(Batch batch) throws IOException {
     batch.clear();
     while (!batch.isFull()) {
-      if (position == window.items() && !openWindow()) {
+      if (position == windowItems && !openWindow()) {
         break;
+      }
+      if (!loaded) {
+        loadWindow();
       }
       window.addTo(batch, random == null ? position : itemOrder[position]);
       position++;
@@ -57,12 +78,12 @@ final class WindowedItemStream implements ItemStream {
     return batch.items() > 0;
   }
 
-  /** Loads the skipped windows too, because the order of the items depends on the chunks' sizes. */
+  /** Loads a skipped window only if its size, on which the order depends, is not known yet. */
   @Override
   public long skip(long items) throws IOException {
     long skipped = 0;
-    while (skipped < items && (position < window.items() || openWindow())) {
-      int step = (int) Math.min(items - skipped, window.items() - position);
+    while (skipped < items && (position < windowItems || openWindow())) {
+      int step = (int) Math.min(items - skipped, windowItems - position);
       position += step;
       skipped += step;
     }
@@ -70,43 +91,78 @@ final class WindowedItemStream implements ItemStream {
   }
 
   @Override
-  public void close() {
-    if (prefetchedChunk != null) {
-      prefetchedChunk.cancel(true);
+  public boolean rewind(long count) {
+    if (count > position) {
+      return false;
     }
+    position -= (int) count;
+    return true;
+  }
+
+  @Override
+  public void close() {
+    cancelFetch();
     window.close();
   }
 
+  /** Moves on to the next window; returns false, and stays, if there is none. */
   private boolean openWindow() throws IOException {
-    window.clear();
-    position = 0;
-    while (!window.isFull() && prefetchedChunk != null) {
-      Chunk chunk = await(prefetchedChunk);
-      fetchAhead();
-      window.add(chunk);
+    if (endChunk == chunkOrder.length) {
+      return false;
     }
+    firstChunk = endChunk;
+    endChunk = Math.min(chunkOrder.length, firstChunk + window.capacity());
+    loaded = false;
+    if (sizesInWindow().anyMatch(size -> size == 0)) {
+      loadWindow();
+    }
+    windowItems = sizesInWindow().sum();
+    position = 0;
     if (random != null) {
       shuffleItems(random);
     }
-    return window.items() > 0;
+    return windowItems > 0;
+  }
+
+  private IntStream sizesInWindow() {
+    return Arrays.stream(chunkOrder, firstChunk, endChunk).map(chunkSizes::get);
+  }
+
+  private void loadWindow() throws IOException {
+    window.clear();
+    for (int at = firstChunk; at < endChunk; at++) {
+      if (prefetchedAt != at) {
+        cancelFetch();
+        fetchAhead(at);
+      }
+      Chunk chunk = await(Objects.requireNonNull(prefetchedChunk));
+      fetchAhead(at + 1);
+      chunkSizes.set(chunkOrder[at], chunk.items());
+      window.add(chunk);
+    }
+    loaded = true;
   }
 
   private void shuffleItems(SplittableRandom order) {
-    int items = window.items();
-    if (itemOrder.length < items) {
-      itemOrder = new int[items];
+    if (itemOrder.length < windowItems) {
+      itemOrder = new int[windowItems];
     }
     Arrays.setAll(itemOrder, item -> item);
-    Shuffle.shuffle(itemOrder, items, order);
+    Shuffle.shuffle(itemOrder, windowItems, order);
   }
 
-  private void fetchAhead() {
-    if (nextChunk == chunkOrder.length) {
-      prefetchedChunk = null;
-      return;
+  private void fetchAhead(int at) {
+    prefetchedAt = at;
+    prefetchedChunk =
+        at == chunkOrder.length
+            ? null
+            : CompletableFuture.supplyAsync(() -> load(chunkOrder[at]), fetcher);
+  }
+
+  private void cancelFetch() {
+    if (prefetchedChunk != null) {
+      prefetchedChunk.cancel(true);
     }
-    int index = chunkOrder[nextChunk++];
-    prefetchedChunk = CompletableFuture.supplyAsync(() -> load(index), fetcher);
   }
 
   private Chunk load(int index) {

@@ -65,6 +65,30 @@ class StreamedSplitDataTest {
   }
 
   @Test
+  void aLaterPassSkipsWindowsWithoutLoadingThem() throws IOException {
+    SplitData split = new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run);
+    read(split.shuffled(7, 2));
+    loaded.clear();
+    ItemStream stream = split.shuffled(7, 1);
+
+    stream.skip(25);
+
+    assertThat(read(stream)).isEqualTo(RELEASED_ORDER.subList(25, ITEMS));
+    assertThat(loaded).as("the last window, and the chunk fetched at the start").hasSize(3 + 1);
+  }
+
+  @Test
+  void rewindsOnlyWithinItsWindow() throws IOException {
+    ItemStream stream = open(this::createFile);
+    stream.skip(17);
+
+    assertThat(stream.rewind(10)).isFalse();
+    assertThat(stream.rewind(3)).isTrue();
+
+    assertThat(read(stream)).isEqualTo(RELEASED_ORDER.subList(14, ITEMS));
+  }
+
+  @Test
   void keepsOnlyTheNextChunkInMemory() throws IOException {
     try (ItemStream stream = open(this::createFile)) {
       stream.skip(1);

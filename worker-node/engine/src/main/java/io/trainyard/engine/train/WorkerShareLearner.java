@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.PictureAugmentation;
@@ -134,6 +134,9 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   Optional<ItemStream> seek(int wantedEpoch, long item, BooleanSupplier stopped)
       throws IOException {
     ItemStream open = stream;
+    if (open != null && epoch == wantedEpoch && position > item && open.rewind(position - item)) {
+      position = item;
+    }
     if (open == null || epoch != wantedEpoch || position > item) {
       close();
       open = training.shuffled(seed, wantedEpoch);
