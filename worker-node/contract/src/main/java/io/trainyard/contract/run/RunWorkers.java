@@ -11,7 +11,7 @@ import java.util.List;
  *     with the others, 0 to 1
  */
 public record RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
-  /** Several workers can learn networks up to this number of parameters. */
+  /** Workers of older versions learn a network with more parameters alone. */
   public static final long MOST_PARAMETERS = 3_000_000;
 
   public RunWorkers {

@@ -41,8 +41,8 @@ public sealed interface Metric {
    * A point of the loss curve.
    *
    * @param totalIterations number of iterations of the whole run
-   * @param loss mean cross-entropy of the items since the previous point; from an older worker,
-   *     of the last batch
+   * @param loss mean cross-entropy of the items since the previous point; from an older worker, of
+   *     the last batch
    * @param imagesPerSecond trained items per second since the previous point
    * @param workers number of workers that learn the run together; null if it is one
    * @param accuracy share of the items of a recent batch that the network classified correctly

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * copies of a large network. Thread-safe as long as nobody changes or releases them.
  */
 public final class FloatArray {
-  /** 24 MB. The arrays that workers exchange are smaller, and are needed in the heap. */
+  /** 24 MB. */
   static final int MOST_IN_HEAP = 6_000_000;
 
   /** So many values are copied at a time; they fit into the processor's cache. */
@@ -73,7 +73,7 @@ public final class FloatArray {
   }
 
   /** Copies values from a position on to the start of an array. */
-  void get(int from, float[] into, int length) {
+  public void get(int from, float[] into, int length) {
     try {
       requireMemory();
       values.get(from, into, 0, length);
@@ -83,7 +83,7 @@ public final class FloatArray {
   }
 
   /** The opposite of {@link #get}. */
-  void put(int to, float[] from, int length) {
+  public void put(int to, float[] from, int length) {
     try {
       requireMemory();
       values.put(to, from, 0, length);

@@ -27,7 +27,8 @@ public record NetworkLayout(
    * The largest network that can be trained, enough for pictures of 256 x 256 pixels with the
    * default layers. Outside the heap, a worker needs 36 bytes for each parameter: 4 for the weight,
    * 4 for its gradient, 8 for the optimizer's moments, 12 for the copy that becomes a checkpoint,
-   * and 8 for the best and the last weights. The master needs 4 to make predictions.
+   * and 8 for the best and the last weights. Rounds with several workers take 16 more, while the
+   * last weights are not needed. The master needs 4 to make predictions.
    */
   public static final long MAX_TRAINABLE_PARAMETERS = 32_000_000;
 

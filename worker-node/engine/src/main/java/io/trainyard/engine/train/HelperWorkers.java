@@ -3,7 +3,6 @@ package io.trainyard.engine.train;
 import io.trainyard.engine.model.NetworkState;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,12 +19,13 @@ public interface HelperWorkers {
         }
 
         @Override
-        public Set<Integer> start(Round round, NetworkState network) {
-          return Set.of();
+        public int start(Round round, NetworkState network) {
+          return 0;
         }
 
         @Override
-        public Optional<ShareResult> awaitResult(Duration patience, BooleanSupplier stopped) {
+        public Optional<double[]> awaitResult(
+            int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
           return Optional.empty();
         }
       };
@@ -41,20 +41,36 @@ public interface HelperWorkers {
   /**
    * Offers the shares from 1 on to the helpers; results of earlier rounds are dropped from now on.
    *
-   * @return the shares that helpers learn
+   * @param network only valid during this call
+   * @return the last share that a helper learns; 0 if none does
    */
-  Set<Integer> start(Round round, NetworkState network);
+  int start(Round round, NetworkState network);
 
   /**
-   * Waits for the next result of the current round.
+   * Waits for the result of a share of the current round.
    *
    * @param stopped asked at least once a second; if true, the waiting ends
-   * @return empty if none arrives in time
+   * @param parameters receives those after the share's last iteration, in order
+   * @return the loss of each iteration; empty if the result is late or incomplete, in which case
+   *     the first parameters may have been passed on
    */
-  Optional<ShareResult> awaitResult(Duration patience, BooleanSupplier stopped);
+  Optional<double[]> awaitResult(
+      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters);
 
   /** Called after each round with several shares. */
   default void roundDone(RoundTimes times) {}
+
+  /** Receives parameters in blocks, because a large network has no room for further copies. */
+  @FunctionalInterface
+  interface ParameterSink {
+    /**
+     * Takes the next block.
+     *
+     * @param first the position of the block among all parameters
+     * @param length of the block, at most {@link io.trainyard.engine.archive.FloatArray#BLOCK}
+     */
+    void accept(int first, float[] block, int length);
+  }
 
   /**
    * The duration of a round.

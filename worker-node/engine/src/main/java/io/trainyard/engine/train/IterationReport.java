@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
-import java.time.Duration;
 import io.trainyard.contract.score.Score;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**

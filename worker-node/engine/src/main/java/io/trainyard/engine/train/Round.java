@@ -16,7 +16,12 @@ public record Round(int epoch, long firstIteration, int shares, List<Double> lea
     learningRates = List.copyOf(learningRates);
     if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shares < 1) {
       throw new IllegalArgumentException(
-          learningRates.size() + " iterations from " + firstIteration + " in " + shares + " shares");
+          learningRates.size()
+              + " iterations from "
+              + firstIteration
+              + " in "
+              + shares
+              + " shares");
     }
   }
 

@@ -7,11 +7,8 @@ import io.trainyard.engine.train.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * if no helper took it or its result is late, so a round's result does not depend on the helpers.
  * Not thread-safe.
  */
-public final class RoundLearner {
-  /** A helper may take twice as long as the training needed for its own share, plus this. */
+public final class RoundLearner implements AutoCloseable {
+  /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final LearningNetwork network;
@@ -30,6 +27,10 @@ public final class RoundLearner {
   private final HelperWorkers helpers;
   private final PhaseTimer timer;
   private final LongSupplier ticker;
+  private @Nullable Buffers buffers;
+
+  /** All that a round needs beside the network: 16 bytes for each parameter. */
+  private record Buffers(NetworkState start, ParameterMean mean) {}
 
   /**
    * @param timer receives the time for exchanging networks as part of the training
@@ -68,19 +69,41 @@ public final class RoundLearner {
   private Optional<List<LearnedBatch>> learnShares(Round round, BooleanSupplier stopped)
       throws IOException {
     long started = ticker.getAsLong();
-    NetworkState start = network.state();
-    Exchange exchange = new Exchange(round, start, stopped);
-    Optional<List<ShareResult>> results = exchange.run();
-    if (results.isEmpty()) {
-      network.restore(start);
+    Exchange exchange = new Exchange(round, copyStart(), stopped);
+    if (!exchange.run()) {
+      network.restore(exchange.start);
       return Optional.empty();
     }
-    network.restore(exchange.averaged(results.get()));
     long nanos = ticker.getAsLong() - started - exchange.suspendedNanos;
     long exchangeNanos = Math.max(0, nanos - exchange.learningNanos);
     timer.add(TrainingPhase.TRAIN, exchangeNanos);
     helpers.roundDone(new RoundTimes(round, nanos, exchangeNanos));
-    return Optional.of(batches(round, results.get().stream().map(ShareResult::losses).toList()));
+    return Optional.of(batches(round, List.of(exchange.losses)));
+  }
+
+  private Buffers copyStart() {
+    NetworkState now = network.liveState();
+    if (buffers == null) {
+      buffers = new Buffers(network.state(), new ParameterMean(now.parameters().length()));
+      return buffers;
+    }
+    NetworkState old = buffers.start();
+    old.parameters().set(now.parameters());
+    old.updater().set(now.updater());
+    NetworkState start =
+        new NetworkState(old.parameters(), old.updater(), now.iteration(), now.epoch());
+    buffers = new Buffers(start, buffers.mean());
+    return buffers;
+  }
+
+  /** Frees the memory for rounds until the next one. */
+  @Override
+  public void close() {
+    if (buffers != null) {
+      buffers.start().release();
+      buffers.mean().values().release();
+      buffers = null;
+    }
   }
 
   private List<LearnedBatch> batches(Round round, List<double[]> lossesOfShares) {
@@ -101,20 +124,24 @@ public final class RoundLearner {
 
   /** One round with helpers. */
   private final class Exchange {
+    private static final int NONE = -1;
+
     private final Round round;
     private final NetworkState start;
     private final BooleanSupplier stopped;
-    private final @Nullable ShareResult[] results;
-    private @Nullable NetworkState afterOwnShare;
+    private final ParameterMean mean;
+    private final double[][] losses;
+    private int learnedLast = NONE;
     private long learningNanos;
     private long longestShareNanos;
     private long suspendedNanos;
 
-    Exchange(Round round, NetworkState start, BooleanSupplier stopped) {
+    Exchange(Round round, Buffers buffers, BooleanSupplier stopped) {
       this.round = round;
-      this.start = start;
+      this.start = buffers.start();
+      this.mean = buffers.mean();
       this.stopped = stopped;
-      this.results = new ShareResult[round.shares()];
+      this.losses = new double[round.shares()][0];
     }
 
     /** Passes the question on, and excludes the time for which it suspends the training. */
@@ -125,81 +152,66 @@ public final class RoundLearner {
       return stop;
     }
 
-    /** Returns the results of all shares, or empty if stopped. */
-    Optional<List<ShareResult>> run() throws IOException {
-      Set<Integer> taken = helpers.start(round, start);
-      for (int share = 0; share < round.shares(); share++) {
-        if (!taken.contains(share) && !learnHere(share)) {
-          return Optional.empty();
-        }
-      }
-      long deadline = ticker.getAsLong() + longestShareNanos + GRACE.toNanos();
-      for (int share = nextMissing(); share >= 0; share = nextMissing()) {
-        Duration patience = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
-        Optional<ShareResult> result = helpers.awaitResult(patience, this::isStopped);
-        if (result.isPresent()) {
-          results[result.get().share()] = result.get();
-        } else if (isStopped() || !learnHere(share)) {
-          return Optional.empty();
-        }
-      }
-      return Optional.of(Arrays.stream(results).map(Objects::requireNonNull).toList());
-    }
-
     /**
-     * The mean of all shares' parameters, added in a fixed order, with the optimizer's moments of
-     * the first share: averaging those, too, would gain nothing and triple what helpers send.
+     * Adds the shares from the last to the first, whoever learns them. The first one thus stays in
+     * the network with its moments: averaging those would gain nothing and triple what helpers
+     * send.
+     *
+     * @return false if stopped
      */
-    NetworkState averaged(List<ShareResult> shares) {
-      float[] mean = new float[start.parameters().length()];
-      for (ShareResult share : shares) {
-        float[] parameters = share.parameters();
-        for (int i = 0; i < mean.length; i++) {
-          mean[i] += parameters[i];
+    boolean run() throws IOException {
+      long from = ticker.getAsLong();
+      int taken = helpers.start(round, start);
+      long sendingNanos = ticker.getAsLong() - from;
+      mean.start(round.shares());
+      for (int share = round.shares() - 1; share > taken; share--) {
+        if (!learnHere(share)) {
+          return false;
         }
+        mean.endShare(network.liveState().parameters());
       }
-      float factor = 1f / shares.size();
-      for (int i = 0; i < mean.length; i++) {
-        mean[i] *= factor;
-      }
-      NetworkState own = Objects.requireNonNull(afterOwnShare);
-      return new NetworkState(FloatArray.of(mean), own.updater(), own.iteration(), own.epoch());
-    }
-
-    private int nextMissing() {
-      return Arrays.asList(results).indexOf(null);
-    }
-
-    private boolean learnHere(int share) throws IOException {
-      if (share > 0) {
-        keepMoments();
-        network.restore(start);
-      }
-      long from = ticker.getAsLong() - suspendedNanos;
-      Optional<double[]> losses = learner.learn(round, share, this::isStopped);
-      if (losses.isEmpty()) {
+      if (!learnHere(0) || !collect(taken, 2 * sendingNanos + longestShareNanos)) {
         return false;
       }
-      long nanos = ticker.getAsLong() - suspendedNanos - from;
-      learningNanos += nanos;
-      longestShareNanos = Math.max(longestShareNanos, nanos);
-      float[] parameters = network.parameters();
-      if (share == 0) {
-        afterOwnShare = network.stateWith(parameters, new float[0]);
+      // After a late helper's share. Setting the first one aside would take 12 bytes a parameter.
+      if (learnedLast != 0 && !learnHere(0)) {
+        return false;
       }
-      results[share] = new ShareResult(share, parameters, losses.get());
+      NetworkState own = network.liveState();
+      mean.endShare(own.parameters());
+      network.restore(
+          new NetworkState(mean.values(), FloatArray.allocate(0), own.iteration(), own.epoch()));
       return true;
     }
 
-    /**
-     * The moments of the first share stay in the network unless another share is learned here, so
-     * they are copied only then.
-     */
-    private void keepMoments() {
-      NetworkState own = Objects.requireNonNull(afterOwnShare);
-      if (own.updater().length() == 0) {
-        afterOwnShare = network.state();
+    /** Adds the shares of the helpers; returns false if stopped. */
+    private boolean collect(int taken, long expectedNanos) throws IOException {
+      long deadline = ticker.getAsLong() + expectedNanos + GRACE.toNanos();
+      for (int share = taken; share > 0; share--) {
+        Duration patience = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
+        Optional<double[]> result = helpers.awaitResult(share, patience, this::isStopped, mean);
+        if (result.isPresent()) {
+          losses[share] = result.get();
+        } else if (isStopped() || !learnHere(share)) {
+          return false;
+        }
+        mean.endShare(network.liveState().parameters());
       }
+      return true;
+    }
+
+    private boolean learnHere(int share) throws IOException {
+      if (learnedLast != NONE) {
+        network.restore(start);
+      }
+      learnedLast = share;
+      long from = ticker.getAsLong() - suspendedNanos;
+      Optional<double[]> learned = learner.learn(round, share, this::isStopped);
+      long nanos = ticker.getAsLong() - suspendedNanos - from;
+      learningNanos += nanos;
+      longestShareNanos = Math.max(longestShareNanos, nanos);
+      learned.ifPresent(result -> losses[share] = result);
+      return learned.isPresent();
     }
   }
 }

@@ -7,7 +7,8 @@ import java.util.function.BooleanSupplier;
 /** Learns one worker's share of a round: the same items of each batch, whoever learns them. */
 public interface ShareLearner {
   /**
-   * Learns a share from the network's current state, and leaves the round's last learning rate in it.
+   * Learns a share from the network's current state, and leaves the round's last learning rate in
+   * it.
    *
    * @param stopped called before each iteration except the first, and while items are skipped
    * @return the loss of each iteration; empty if the learning was stopped within the round

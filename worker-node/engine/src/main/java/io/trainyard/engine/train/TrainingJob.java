@@ -45,13 +45,7 @@ public record TrainingJob(
       SplitData validation,
       SplitData test) {
     return new TrainingJob(
-        layout,
-        hyperparameters,
-        training,
-        validation,
-        test,
-        Optional.empty(),
-        List.of());
+        layout, hyperparameters, training, validation, test, Optional.empty(), List.of());
   }
 
   /**
@@ -98,10 +92,8 @@ public record TrainingJob(
     return (training.items() + batch - 1) / batch;
   }
 
-  private TrainingJob with(
-      Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
-    return new TrainingJob(
-        layout, hyperparameters, training, validation, test, state, steering);
+  private TrainingJob with(Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
+    return new TrainingJob(layout, hyperparameters, training, validation, test, state, steering);
   }
 
   private static void checkPosition(

@@ -284,7 +284,8 @@ final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> trainEpoch() throws IOException {
     listener.phaseStarted(TrainingPhase.TRAIN);
     epochWatch.start();
-    try (learner) {
+    try (learner;
+        rounds) {
       if (!skipLearned()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
@@ -341,7 +342,7 @@ final class TrainingLoop implements RunningTraining {
             updates.iterationsUntilRecorded(iteration + 1));
     long position = epochsDone * job.iterationsPerEpoch() + epochProgress.iterations();
     Hyperparameters now = hyperparameters();
-    int length = shares == 1 ? 1 : job.layout().architecture().iterationsPerRound();
+    int length = RoundLength.of(job.layout(), now.batchSize(), shares);
     List<Double> rates =
         LongStream.range(position, position + Math.min(left, length))
             .mapToObj(at -> schedule.rate(now.learningRate(), at, now.epochs()))

@@ -261,10 +261,10 @@ class ResumeTest {
     SyntheticDigitChunks training = new SyntheticDigitChunks(250, 1);
     SyntheticDigitChunks held = new SyntheticDigitChunks(300, 2);
     return TrainingJob.of(
-            NetworkLayout.of(model, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(model)),
-            new Hyperparameters(3, 32, 0.001, 5),
-            streamed ? training.streamed(fetcher) : training.inMemory(),
-            streamed ? held.streamed(fetcher) : held.inMemory(),
-            streamed ? held.streamed(fetcher) : held.inMemory());
+        NetworkLayout.of(model, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(model)),
+        new Hyperparameters(3, 32, 0.001, 5),
+        streamed ? training.streamed(fetcher) : training.inMemory(),
+        streamed ? held.streamed(fetcher) : held.inMemory(),
+        streamed ? held.streamed(fetcher) : held.inMemory());
   }
 }

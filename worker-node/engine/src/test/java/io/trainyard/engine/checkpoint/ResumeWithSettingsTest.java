@@ -151,10 +151,10 @@ class ResumeWithSettingsTest {
   private static TrainingJob job(ModelType model, Hyperparameters hyperparameters) {
     SyntheticDigitChunks training = new SyntheticDigitChunks(250, 1);
     return TrainingJob.of(
-            NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters),
-            hyperparameters,
-            training.inMemory(),
-            new SyntheticDigitChunks(15, 2).inMemory(),
-            new SyntheticDigitChunks(300, 3).inMemory());
+        NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters),
+        hyperparameters,
+        training.inMemory(),
+        new SyntheticDigitChunks(15, 2).inMemory(),
+        new SyntheticDigitChunks(300, 3).inMemory());
   }
 }

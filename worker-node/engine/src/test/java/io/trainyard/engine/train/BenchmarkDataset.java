@@ -48,7 +48,8 @@ record BenchmarkDataset(
       UploadOptions options =
           new UploadOptions(source.substring(label + 1), null, null, null, null, false, null, 0);
       DatasetFile table = file(Path.of(source.substring(0, label)));
-      return TableDatasetReader.read(table, Optional.empty(), options, staging, LIMITS, HoldOut.NONE);
+      return TableDatasetReader.read(
+          table, Optional.empty(), options, staging, LIMITS, HoldOut.NONE);
     }
     Path path = Path.of(source);
     Optional<IdxFilePaths> idx = idxFiles(path);
@@ -105,7 +106,8 @@ record BenchmarkDataset(
             ? SplitAssignment.withValidation(items.items())
             : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
     LongStream tested =
-        test.map(own -> LongStream.range(0, own.items())).orElseGet(() -> splits.indices(Split.TEST));
+        test.map(own -> LongStream.range(0, own.items()))
+            .orElseGet(() -> splits.indices(Split.TEST));
     return new BenchmarkDataset(
         items.itemShape(),
         items.classes(),

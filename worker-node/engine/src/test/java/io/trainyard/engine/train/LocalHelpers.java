@@ -1,20 +1,18 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** HelperWorkers in the same process, which can fail in the ways of a real one. */
 final class LocalHelpers implements HelperWorkers {
@@ -22,14 +20,18 @@ final class LocalHelpers implements HelperWorkers {
   enum Behaviour {
     ANSWERS,
     NEVER_ANSWERS,
-    ANSWERS_TWICE,
+    BREAKS_OFF,
     TAKES_NOTHING
   }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Result(FloatArray parameters, double[] losses) {}
 
   private final TrainingJob job;
   private final IntUnaryOperator sharesOfRound;
   private final List<Behaviour> behaviours;
-  private final Queue<ShareResult> results = new ArrayDeque<>();
+  private final Map<Integer, Result> results = new HashMap<>();
+  private Behaviour behaviour = Behaviour.ANSWERS;
   final List<RoundTimes> rounds = new ArrayList<>();
   int learnedShares;
   private int started;
@@ -50,26 +52,22 @@ final class LocalHelpers implements HelperWorkers {
   }
 
   @Override
-  public Set<Integer> start(Round round, NetworkState network) {
+  public int start(Round round, NetworkState network) {
     results.clear();
-    Behaviour behaviour = behaviours.get(Math.min(started, behaviours.size() - 1));
+    behaviour = behaviours.get(Math.min(started, behaviours.size() - 1));
     started++;
     if (behaviour == Behaviour.TAKES_NOTHING) {
-      return Set.of();
+      return 0;
     }
     for (int share = 1; share < round.shares(); share++) {
       if (behaviour != Behaviour.NEVER_ANSWERS) {
-        ShareResult result = learn(round, share, network);
-        results.add(result);
-        if (behaviour == Behaviour.ANSWERS_TWICE) {
-          results.add(result);
-        }
+        results.put(share, learn(round, share, network));
       }
     }
-    return IntStream.range(1, round.shares()).boxed().collect(Collectors.toSet());
+    return round.shares() - 1;
   }
 
-  private ShareResult learn(Round round, int share, NetworkState start) {
+  private Result learn(Round round, int share, NetworkState start) {
     Network network = Network.initialise(job.layout(), job.hyperparameters());
     network.restore(start);
     try (WorkerShareLearner learner =
@@ -77,15 +75,28 @@ final class LocalHelpers implements HelperWorkers {
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
       double[] losses = learner.learn(round, share, () -> false).orElseThrow();
       learnedShares++;
-      return new ShareResult(share, network.parameters(), losses);
+      return new Result(network.copyParameters(), losses);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public Optional<ShareResult> awaitResult(Duration patience, BooleanSupplier stopped) {
-    return Optional.ofNullable(results.poll());
+  public Optional<double[]> awaitResult(
+      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
+    Result result = results.get(share);
+    if (result == null) {
+      return Optional.empty();
+    }
+    int all = result.parameters().length();
+    int end = behaviour == Behaviour.BREAKS_OFF ? all / 2 : all;
+    float[] block = new float[1_000];
+    for (int first = 0; first < end; first += block.length) {
+      int length = Math.min(block.length, end - first);
+      result.parameters().get(first, block, length);
+      parameters.accept(first, block, length);
+    }
+    return end == all ? Optional.of(result.losses()) : Optional.empty();
   }
 
   @Override

@@ -27,7 +27,8 @@ class LossCurveTest implements TrainingListener {
     assertThat(points)
         .extracting(IterationReport::iteration)
         .isEqualTo(LongStream.rangeClosed(1, 50).map(i -> i == 50 ? 501 : 10 * i).boxed().toList());
-    double sum = points.stream().mapToDouble(p -> p.loss() * (p.iteration() == 501 ? 41 : 40)).sum();
+    double sum =
+        points.stream().mapToDouble(p -> p.loss() * (p.iteration() == 501 ? 41 : 40)).sum();
     assertThat(sum / 2001).isCloseTo(epochs.get(0).trainLoss(), within(1e-9));
   }
 
@@ -71,7 +72,8 @@ class LossCurveTest implements TrainingListener {
       curve.add(batch);
       if (curve.isDue(i, total)) {
         LossCurve.Point point = curve.takePoint();
-        taken.add(new LossCurve.Point(point.loss(), Math.rint(point.itemsPerSecond()), point.age()));
+        taken.add(
+            new LossCurve.Point(point.loss(), Math.rint(point.itemsPerSecond()), point.age()));
       }
     }
     return taken;

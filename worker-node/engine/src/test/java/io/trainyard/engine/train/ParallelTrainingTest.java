@@ -79,13 +79,13 @@ class ParallelTrainingTest {
   @Test
   void aHelperThatFailsDoesNotChangeTheResult() throws IOException {
     TrainingJob job = job(ModelType.CNN);
-    String hash = hash(train(job, helpers(job, 2, Behaviour.ANSWERS)));
+    String hash = hash(train(job, helpers(job, 3, Behaviour.ANSWERS)));
 
     LocalHelpers failing =
         new LocalHelpers(
             job,
-            round -> 2,
-            List.of(Behaviour.ANSWERS, Behaviour.NEVER_ANSWERS, Behaviour.ANSWERS_TWICE));
+            round -> 3,
+            List.of(Behaviour.ANSWERS, Behaviour.NEVER_ANSWERS, Behaviour.BREAKS_OFF));
 
     assertThat(hash(train(job, failing))).isEqualTo(hash);
   }

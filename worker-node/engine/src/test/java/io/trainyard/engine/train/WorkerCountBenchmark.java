@@ -1,13 +1,11 @@
 package io.trainyard.engine.train;
 
-import java.util.DoubleSummaryStatistics;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,7 +26,8 @@ final class WorkerCountBenchmark {
     }
     ModelType model = ModelType.valueOf(args[0].toUpperCase(Locale.ROOT));
     BenchmarkDataset data = BenchmarkDataset.read(args[1]);
-    System.out.println(model + ", " + data.training().items() + " items, " + settings(model, args, 1));
+    System.out.println(
+        model + ", " + data.training().items() + " items, " + settings(model, args, 1));
     System.out.println("| workers | seed 1 | seed 2 | seed 3 | mean | highest - lowest |");
     System.out.println("|---|---|---|---|---|---|");
     for (int workers : WORKERS) {
@@ -60,7 +59,8 @@ final class WorkerCountBenchmark {
         new LocalHelpers(job, round -> workers, List.of(LocalHelpers.Behaviour.TAKES_NOTHING));
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)
-            .train(job, new TrainingListener() {}, StopSignal.none(), SteeringSource.none(), absent);
+            .train(
+                job, new TrainingListener() {}, StopSignal.none(), SteeringSource.none(), absent);
     outcome.release();
     return outcome instanceof TrainingOutcome.Finished finished
         ? finished.test().score().value()

@@ -15,6 +15,7 @@ import io.trainyard.node.store.CorruptBlobException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -87,6 +88,22 @@ public final class DatasetLoader implements AutoCloseable {
     return loaded;
   }
 
+  /**
+   * Loads the training items so that they have the order that they have on another worker.
+   *
+   * @param window the number of chunks that the other worker shuffles together; 0 if it holds all
+   * @return empty if this worker has too little memory for that
+   */
+  public Optional<SplitData> loadTraining(
+      DatasetManifest manifest, int window, LoadProgressListener progress) {
+    if (window == 0 ? !limits.fits(manifest.chunks()) : !limits.allowsWindow(window)) {
+      return Optional.empty();
+    }
+    LoadOperation load =
+        new LoadOperation(manifest, new ChunkReadCounts(), progress, ChunkReadRetryPolicy.NO_RETRY);
+    return Optional.of(load.loadSplit("training", manifest.training(), window));
+  }
+
   /** The manifest of a dataset, without its chunks. Blocking; throws as {@link #load} does. */
   public DatasetManifest manifest(String id) {
     try {
@@ -120,11 +137,15 @@ public final class DatasetLoader implements AutoCloseable {
     }
 
     SplitData loadSplit(String name, DatasetSplit split) {
+      return loadSplit(name, split, limits.fits(manifest.chunks()) ? 0 : limits.streamedWindow());
+    }
+
+    SplitData loadSplit(String name, DatasetSplit split, int window) {
       CachedChunkSource chunks =
           new CachedChunkSource(name, split, manifest, cache, reads, retryPolicy);
-      return limits.fits(manifest.chunks())
+      return window == 0
           ? loadAll(chunks)
-          : new StreamedSplitData(chunks, split.items(), limits.streamedWindow(), fetchers, files);
+          : new StreamedSplitData(chunks, split.items(), window, fetchers, files);
     }
 
     private SplitData loadAll(CachedChunkSource source) {

@@ -30,6 +30,11 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
     return chunks * ChunkSize.MAX_BYTES <= heldBytes;
   }
 
+  /** Whether this worker can shuffle as many chunks together as another one does. */
+  boolean allowsWindow(int chunks) {
+    return chunks <= streamedWindow() || fits(chunks + 1L);
+  }
+
   /**
    * The number of chunks among which a streamed dataset is shuffled. With the next chunk, which is
    * loaded ahead, they take no more memory than the largest dataset that is held completely, even

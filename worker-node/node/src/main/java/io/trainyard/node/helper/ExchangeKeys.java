@@ -5,12 +5,25 @@ package io.trainyard.node.helper;
  * one cannot disturb it.
  */
 public record ExchangeKeys(String runId, int attempt) {
-  /** Increase this when the messages or the arithmetic of a share change, so that workers of different versions never meet. */
+  /**
+   * Increase this when the messages or the arithmetic of a share change, so that workers of
+   * different versions never meet.
+   */
   private static final int FORMAT = 3;
 
-  /** The network from which the current round starts. */
-  String network() {
-    return prefix() + "network";
+  /** The parameters from which a round starts. */
+  StoredArray parameters(long round, int length) {
+    return new StoredArray(prefix() + round + ":parameters:", length);
+  }
+
+  /** The optimizer's moments from which a round starts. */
+  StoredArray moments(long round, int length) {
+    return new StoredArray(prefix() + round + ":moments:", length);
+  }
+
+  /** The parameters that a helper has learned. */
+  StoredArray result(long round, int share, int length) {
+    return new StoredArray(prefix() + round + ":result:" + share + ":", length);
   }
 
   /** The list of messages to the attempt's owner. */

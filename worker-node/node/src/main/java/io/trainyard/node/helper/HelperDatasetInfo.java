@@ -1,11 +1,11 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.dataset.DatasetLoader;
-import io.trainyard.node.dataset.LoadedDataset;
+import io.trainyard.node.dataset.LoadProgressListener;
 import java.util.function.BooleanSupplier;
 
 /** What a helper needs to know of a run's dataset. */
@@ -13,32 +13,35 @@ public record HelperDatasetInfo(NetworkLayout layout, SplitData training) {
   /** Loads the data for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
   @FunctionalInterface
   public interface Loader {
-    HelperDatasetInfo load(RunToHelp run, BooleanSupplier stopped);
+    HelperDatasetInfo load(RunToHelp run, int window, BooleanSupplier stopped);
 
     static Loader of(DatasetLoader datasets) {
-      return (run, stopped) -> HelperDatasetInfo.load(datasets, run, stopped);
+      return (run, window, stopped) -> HelperDatasetInfo.load(datasets, run, window, stopped);
     }
   }
 
   private static HelperDatasetInfo load(
-      DatasetLoader datasets, RunToHelp run, BooleanSupplier stopped) {
-    LoadedDataset dataset =
-        datasets.load(
-            run.datasetId(),
-            (chunks, total) -> {
-              if (stopped.getAsBoolean()) {
-                throw new HelpStoppedException();
-              }
-            });
-    if (dataset.training() instanceof StreamedSplitData) {
-      throw new IllegalStateException("the dataset does not fit into this worker's memory");
-    }
+      DatasetLoader datasets, RunToHelp run, int window, BooleanSupplier stopped) {
+    DatasetManifest manifest = datasets.manifest(run.datasetId());
+    LoadProgressListener progress =
+        (chunks, total) -> {
+          if (stopped.getAsBoolean()) {
+            throw new HelpStoppedException();
+          }
+        };
+    SplitData training =
+        datasets
+            .loadTraining(manifest, window, progress)
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "the dataset does not fit into this worker's memory"));
     return new HelperDatasetInfo(
         NetworkLayout.of(
             run.spec().model(),
-            new ItemShape(dataset.manifest().itemShape()),
-            dataset.manifest().classes(),
+            new ItemShape(manifest.itemShape()),
+            manifest.classes(),
             run.spec().hyperparameters()),
-        dataset.training());
+        training);
   }
 }

@@ -2,7 +2,10 @@ package io.trainyard.node.helper;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.train.Round;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** What the owner of an attempt and its helpers tell each other. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -14,6 +17,18 @@ import io.trainyard.engine.train.Round;
   @JsonSubTypes.Type(value = HelperMessage.Learn.class, name = "learn"),
 })
 sealed interface HelperMessage {
+  default byte[] encode() {
+    return Json.bytes(this);
+  }
+
+  static HelperMessage decode(byte[] json) {
+    try {
+      return Json.read(json, HelperMessage.class);
+    } catch (IOException e) {
+      throw new UncheckedIOException("an invalid message", e);
+    }
+  }
+
   /**
    * A free worker offers its help, about once a second.
    *
@@ -25,15 +40,19 @@ sealed interface HelperMessage {
   record Left(String worker) implements HelperMessage {}
 
   /**
-   * A helper has learned a share; the network's parameters follow.
+   * A helper has learned a share and stored the network's parameters.
    *
    * @param losses of each iteration
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Learned(String worker, long round, int share, double[] losses) implements HelperMessage {}
 
-  /** The owner needs this helper, which should load the dataset. */
-  record Prepare() implements HelperMessage {}
+  /**
+   * The owner needs this helper, which should load the dataset.
+   *
+   * @param window see {@link SharedData#window}
+   */
+  record Prepare(int window) implements HelperMessage {}
 
   /**
    * A share to learn, from the network that the owner has stored for this round.

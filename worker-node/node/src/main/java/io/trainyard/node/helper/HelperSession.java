@@ -1,12 +1,14 @@
 package io.trainyard.node.helper;
 
 import io.lettuce.core.RedisException;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,7 @@ public final class HelperSession implements Runnable {
   private volatile boolean stopped;
   private long lastOffer;
   private @Nullable HelperTraining training;
+  private @Nullable NetworkState buffer;
 
   public HelperSession(
       RunToHelp run,
@@ -68,7 +71,7 @@ public final class HelperSession implements Runnable {
         offerHelp();
         Optional<byte[]> job = exchange.pop(keys.helper(workerId), JOB_WAIT);
         if (job.isPresent()) {
-          handle(HelperPacket.decode(job.get()).message());
+          handle(HelperMessage.decode(job.get()));
         }
       }
       leave();
@@ -117,45 +120,69 @@ public final class HelperSession implements Runnable {
   private void handle(HelperMessage job) throws IOException {
     if (job instanceof HelperMessage.Learn learn) {
       learn(learn);
-    } else if (job instanceof HelperMessage.Prepare && training == null) {
-      prepare();
+    } else if (job instanceof HelperMessage.Prepare prepare && training == null) {
+      prepare(prepare.window());
       send(new HelperMessage.Available(workerId, training != null));
     }
   }
 
-  private void prepare() {
-    training = trainings.load(run, () -> stopped);
+  private void prepare(int window) {
+    training = trainings.load(run, window, () -> stopped);
     LOG.atInfo().addKeyValue("runId", run.runId()).log("this worker helps with a run");
   }
 
   private void learn(HelperMessage.Learn job) throws IOException {
-    Optional<HelperPacket> start = exchange.get(keys.network()).map(HelperPacket::decode);
-    if (training == null
-        || start.isEmpty()
-        || !(start.get().message() instanceof HelperMessage.Learn stored)
-        || stored.number() != job.number()) {
+    if (training == null || !fetchStart(job, training.network())) {
       return;
     }
-    float[][] arrays = start.get().arrays();
-    LearningNetwork network = training.network();
-    network.restore(
-        new NetworkState(arrays[0], arrays[1], job.iteration(), job.round().epoch() - 1));
     Optional<double[]> losses = training.learner().learn(job.round(), job.share(), () -> stopped);
     if (losses.isPresent()) {
-      HelperMessage.Learned learned =
-          new HelperMessage.Learned(workerId, job.number(), job.share(), losses.get());
-      exchange.push(keys.owner(), new HelperPacket(learned, network.parameters()).encode());
+      storeResult(job, training.network().liveState());
+      send(new HelperMessage.Learned(workerId, job.number(), job.share(), losses.get()));
     }
   }
 
+  /** Returns false if the round is over, or Redis has evicted a part of its network. */
+  private boolean fetchStart(HelperMessage.Learn job, LearningNetwork network) {
+    if (buffer == null) {
+      buffer = network.state();
+    }
+    FloatArray parameters = buffer.parameters();
+    FloatArray moments = buffer.updater();
+    boolean complete =
+        keys.parameters(job.number(), parameters.length()).fetch(exchange, parameters::put)
+            && keys.moments(job.number(), moments.length()).fetch(exchange, moments::put);
+    if (complete) {
+      network.restore(
+          new NetworkState(parameters, moments, job.iteration(), job.round().epoch() - 1));
+    }
+    return complete;
+  }
+
+  private void storeResult(HelperMessage.Learn job, NetworkState learned) {
+    int parameters = learned.parameters().length();
+    int moments = learned.updater().length();
+    if ((long) parameters * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
+      // Redis has no room for both. A helper that has not read the start by now is late anyway.
+      StoredArray.delete(
+          exchange,
+          Stream.of(
+              keys.parameters(job.number(), parameters), keys.moments(job.number(), moments)));
+    }
+    keys.result(job.number(), job.share(), parameters).store(exchange, learned.parameters());
+  }
+
   private void send(HelperMessage message) {
-    exchange.push(keys.owner(), new HelperPacket(message).encode());
+    exchange.push(keys.owner(), message.encode());
   }
 
   private void close() {
     stopped = true;
     if (training != null) {
       training.release().run();
+    }
+    if (buffer != null) {
+      buffer.release();
     }
   }
 }

@@ -18,15 +18,15 @@ public record HelperTraining(LearningNetwork network, ShareLearner learner, Runn
   /** Prepares the help for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
   @FunctionalInterface
   public interface Loader {
-    HelperTraining load(RunToHelp run, BooleanSupplier stopped);
+    HelperTraining load(RunToHelp run, int window, BooleanSupplier stopped);
   }
 
   /** Learns with the engine. */
   public static Loader inEngine(HelperDatasetInfo.Loader data, LongSupplier nanoTime) {
-    return (run, stopped) -> {
+    return (run, window, stopped) -> {
       Hyperparameters settings = run.spec().hyperparameters();
       settings.requireKnown();
-      return of(data.load(run, stopped), settings, nanoTime);
+      return of(data.load(run, window, stopped), settings, nanoTime);
     };
   }
 

@@ -1,7 +1,12 @@
 package io.trainyard.node.helper;
 
 import io.lettuce.core.RedisException;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.HelperWorkers.ParameterSink;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -19,6 +24,8 @@ final class HelpersConnection {
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
   private final LongSupplier nanoTime;
+  private final List<StoredArray> stored = new ArrayList<>();
+  private int parameters;
   private long retryAt;
   private int failures;
 
@@ -29,24 +36,54 @@ final class HelpersConnection {
     this.retryAt = nanoTime.getAsLong();
   }
 
-  /** Stores the network from which the helpers start the next round. */
-  void publish(HelperPacket network) {
-    unlessRedisFails(() -> exchange.put(keys.network(), network.encode()));
+  /**
+   * Stores the network from which the helpers start a round, instead of the previous round's.
+   *
+   * @param results the number of helpers that will store one
+   */
+  void publish(long round, NetworkState network, int results) {
+    deleteArrays();
+    parameters = network.parameters().length();
+    store(keys.parameters(round, parameters), network.parameters());
+    store(keys.moments(round, network.updater().length()), network.updater());
+    for (int share = 1; share <= results; share++) {
+      stored.add(keys.result(round, share, parameters));
+    }
+  }
+
+  private void store(StoredArray array, FloatArray values) {
+    stored.add(array);
+    unlessRedisFails(() -> array.store(exchange, values));
+  }
+
+  /** Passes on the parameters that a helper has stored; returns whether they were complete. */
+  boolean fetchResult(long round, int share, ParameterSink into) {
+    try {
+      return !isPaused() && keys.result(round, share, parameters).fetch(exchange, into);
+    } catch (RedisException e) {
+      pause(e);
+      return false;
+    }
+  }
+
+  /** A late result would take the room of the next rounds until it expires. */
+  void discardResult(long round, int share) {
+    stored.add(keys.result(round, share, parameters));
   }
 
   void send(String worker, HelperMessage message) {
-    byte[] packet = new HelperPacket(message).encode();
+    byte[] packet = message.encode();
     unlessRedisFails(() -> exchange.push(keys.helper(worker), packet));
   }
 
   /** The next message; empty if none arrives in time or Redis fails. */
-  Optional<HelperPacket> receive(Duration patience) {
+  Optional<HelperMessage> receive(Duration patience) {
     if (isPaused()) {
       return Optional.empty();
     }
     try {
-      Optional<HelperPacket> packet =
-          exchange.pop(keys.owner(), patience).map(HelperPacket::decode);
+      Optional<HelperMessage> packet =
+          exchange.pop(keys.owner(), patience).map(HelperMessage::decode);
       failures = 0;
       return packet;
     } catch (RedisException e) {
@@ -62,7 +99,15 @@ final class HelpersConnection {
 
   /** Deletes what is left in Redis. */
   void clear() {
-    unlessRedisFails(() -> exchange.delete(keys.network(), keys.owner()));
+    deleteArrays();
+    unlessRedisFails(() -> exchange.delete(keys.owner()));
+  }
+
+  private void deleteArrays() {
+    if (!stored.isEmpty()) {
+      unlessRedisFails(() -> StoredArray.delete(exchange, stored.stream()));
+      stored.clear();
+    }
   }
 
   private void unlessRedisFails(Runnable request) {

@@ -4,15 +4,11 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.HelperWorkers;
 import io.trainyard.engine.train.Round;
-import io.trainyard.engine.train.ShareResult;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,15 +33,14 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   private final HelpersConnection connection;
   private final WorkerLimit limit;
   private final String owner;
-  private final int batchSize;
+  private final SharedData data;
   private final Consumer<RunWorkers> listener;
   private final LongSupplier nanoTime;
   private final HelperAvailability roster;
   private final WorkerContributions statistics = new WorkerContributions();
   private final Map<Integer, String> learners = new HashMap<>();
-  private final Set<Integer> awaited = new TreeSet<>();
+  private final Map<Integer, double[]> answers = new HashMap<>();
   private final long opened;
-  private int parameters;
   private long round;
   private long nextCheck;
 
@@ -59,13 +54,13 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
       ExchangeKeys keys,
       WorkerLimit limit,
       String owner,
-      int batchSize,
+      SharedData data,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
     this.limit = limit;
     this.owner = owner;
-    this.batchSize = batchSize;
+    this.data = data;
     this.listener = listener;
     this.nanoTime = nanoTime;
     this.opened = nanoTime.getAsLong();
@@ -94,100 +89,85 @@ public final class RemoteHelpers implements HelperWorkers, AutoCloseable {
   }
 
   @Override
-  public Set<Integer> start(Round next, NetworkState network) {
+  public int start(Round next, NetworkState network) {
     round++;
-    parameters = network.parameters().length();
-    awaited.clear();
+    answers.clear();
     learners.clear();
     for (int share = 0; share < next.shares(); share++) {
       learners.put(share, owner);
     }
     List<String> ready = roster.ready(nanoTime.getAsLong());
-    if (!ready.isEmpty() && !connection.isPaused()) {
-      send(next, network, ready);
+    int taken = Math.min(ready.size(), next.shares() - 1);
+    if (taken == 0 || connection.isPaused()) {
+      return 0;
     }
-    return Set.copyOf(awaited);
-  }
-
-  private void send(Round next, NetworkState network, List<String> ready) {
-    HelperMessage.Learn first = new HelperMessage.Learn(round, next, 1, network.iteration());
-    connection.publish(
-        new HelperPacket(first, network.parameters().toArray(), network.updater().toArray()));
-    for (int share = 1; share < next.shares() && share <= ready.size(); share++) {
+    connection.publish(round, network, taken);
+    for (int share = 1; share <= taken; share++) {
       String helper = ready.get(share - 1);
       connection.send(helper, new HelperMessage.Learn(round, next, share, network.iteration()));
       learners.put(share, helper);
-      awaited.add(share);
     }
+    return taken;
   }
 
   @Override
-  public Optional<ShareResult> awaitResult(Duration patience, BooleanSupplier stopped) {
-    long deadline = nanoTime.getAsLong() + patience.toNanos();
-    while (!awaited.isEmpty()) {
-      long left = deadline - nanoTime.getAsLong();
-      Optional<HelperPacket> packet =
-          connection.receive(Duration.ofNanos(Math.max(0, Math.min(left, LONGEST_WAIT_NANOS))));
-      Optional<ShareResult> result = packet.flatMap(this::handle);
-      if (result.isPresent()) {
-        return result;
-      }
-      if (packet.isEmpty() && (left <= 0 || connection.isPaused() || stopped.getAsBoolean())) {
-        giveUpFirst();
-        break;
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The owner learns the first missing share itself; the others may still arrive meanwhile. */
-  private void giveUpFirst() {
-    int share = Collections.min(awaited);
+  public Optional<double[]> awaitResult(
+      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
     String helper = learners.getOrDefault(share, owner);
+    if (awaitAnswer(share, patience, stopped) && connection.fetchResult(round, share, parameters)) {
+      roster.learned(helper, nanoTime.getAsLong());
+      return Optional.ofNullable(answers.get(share));
+    }
     LOG.info("{} is late with its share of a run", helper);
     roster.late(helper, nanoTime.getAsLong());
     learners.put(share, owner);
-    awaited.remove(share);
-  }
-
-  private void readMessagesUntil(long deadline) {
-    Optional<HelperPacket> packet;
-    do {
-      packet = connection.receive(Duration.ofNanos(Math.max(0, deadline - nanoTime.getAsLong())));
-      packet.ifPresent(this::handle);
-    } while (packet.isPresent());
-  }
-
-  /** Returns the result of a share of the current round, if the message contains one. */
-  private Optional<ShareResult> handle(HelperPacket packet) {
-    long now = nanoTime.getAsLong();
-    if (packet.message() instanceof HelperMessage.Available available) {
-      roster.seen(available.worker(), available.ready(), now);
-      if (!available.ready() && roster.needs(available.worker(), now)) {
-        connection.send(available.worker(), new HelperMessage.Prepare());
-      }
-    } else if (packet.message() instanceof HelperMessage.Left left) {
-      roster.left(left.worker(), now);
-    } else if (packet.message() instanceof HelperMessage.Learned learned) {
-      return handle(learned, packet.arrays(), now);
-    }
     return Optional.empty();
   }
 
-  private Optional<ShareResult> handle(HelperMessage.Learned learned, float[][] arrays, long now) {
-    boolean current =
-        learned.round() == round && arrays.length == 1 && arrays[0].length == parameters;
-    if (!current || !awaited.remove(learned.share())) {
-      roster.seen(learned.worker(), /* ready= */ true, now);
-      return Optional.empty();
+  private boolean awaitAnswer(int share, Duration patience, BooleanSupplier stopped) {
+    long deadline = nanoTime.getAsLong() + patience.toNanos();
+    while (!answers.containsKey(share)) {
+      long left = deadline - nanoTime.getAsLong();
+      Optional<HelperMessage> message =
+          connection.receive(Duration.ofNanos(Math.max(0, Math.min(left, LONGEST_WAIT_NANOS))));
+      message.ifPresent(this::handle);
+      if (message.isEmpty() && (left <= 0 || connection.isPaused() || stopped.getAsBoolean())) {
+        return false;
+      }
     }
-    roster.learned(learned.worker(), now);
-    return Optional.of(new ShareResult(learned.share(), arrays[0], learned.losses()));
+    return true;
+  }
+
+  private void readMessagesUntil(long deadline) {
+    Optional<HelperMessage> message;
+    do {
+      message = connection.receive(Duration.ofNanos(Math.max(0, deadline - nanoTime.getAsLong())));
+      message.ifPresent(this::handle);
+    } while (message.isPresent());
+  }
+
+  private void handle(HelperMessage message) {
+    long now = nanoTime.getAsLong();
+    if (message instanceof HelperMessage.Available available) {
+      roster.seen(available.worker(), available.ready(), now);
+      if (!available.ready() && roster.needs(available.worker(), now)) {
+        connection.send(available.worker(), new HelperMessage.Prepare(data.window()));
+      }
+    } else if (message instanceof HelperMessage.Left left) {
+      roster.left(left.worker(), now);
+    } else if (message instanceof HelperMessage.Learned learned) {
+      roster.seen(learned.worker(), /* ready= */ true, now);
+      if (learned.round() == round) {
+        answers.putIfAbsent(learned.share(), learned.losses());
+      } else {
+        connection.discardResult(learned.round(), learned.share());
+      }
+    }
   }
 
   @Override
   public void roundDone(RoundTimes times) {
-    statistics.add(times, learners, batchSize).ifPresent(listener);
+    statistics.add(times, learners, data.batchSize()).ifPresent(listener);
   }
 
   @Override

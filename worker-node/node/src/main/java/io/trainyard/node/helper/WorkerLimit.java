@@ -1,11 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.train.TrainingJob;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,29 +23,16 @@ public record WorkerLimit(int most, boolean fixed) {
    * @param wanted the submitted number of workers; null for all free ones
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
-    if (obstacle(job).isPresent()) {
-      return ONE;
-    }
+    // The results of all helpers are in Redis at the same time: three of the largest network.
+    long room = 1 + StoredArray.MOST_FLOATS / job.layout().parameters();
+    int batchSize = job.hyperparameters().batchSize();
     if (wanted != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
-      long largest = Math.min(job.hyperparameters().batchSize(), job.training().items());
-      return new WorkerLimit((int) Math.min(wanted, largest), true);
+      long largest = Math.min(batchSize, job.training().items());
+      return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
     }
     return job.iterationsPerEpoch() < FEWEST_ITERATIONS
         ? ONE
-        : new WorkerLimit(Math.max(1, job.hyperparameters().batchSize() / FEWEST_ITEMS), false);
-  }
-
-  /** Why only one worker can learn a training, whatever the user has chosen; else empty. */
-  public static Optional<CodedReason> obstacle(TrainingJob job) {
-    if (job.training() instanceof StreamedSplitData) {
-      // It has another order on workers with another amount of memory.
-      return Optional.of(CodedReason.of(ReasonCode.ONE_WORKER_STREAMED));
-    }
-    // Each copy of 3,000,000 parameters and their moments has 36 MB; an exchange needs several.
-    return job.layout().parameters() > RunWorkers.MOST_PARAMETERS
-        ? Optional.of(
-            CodedReason.of(ReasonCode.ONE_WORKER_LARGE_NETWORK, RunWorkers.MOST_PARAMETERS))
-        : Optional.empty();
+        : new WorkerLimit((int) Math.min(room, Math.max(1, batchSize / FEWEST_ITEMS)), false);
   }
 }

@@ -14,6 +14,7 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.LoadedDataset;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
+import io.trainyard.node.helper.SharedData;
 import io.trainyard.node.helper.WorkerLimit;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
@@ -270,18 +271,18 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     WorkerLimit limit = WorkerLimit.of(wanted, job);
     if (wanted != null && limit.most() < wanted) {
       reporter.warn(
-          limit.most() > 1
-              ? "learns on " + limit.most() + " workers: a batch has no more items"
-              : "learns on one worker: the dataset does not fit into memory, or the network is too"
-                  + " large to be exchanged");
-      WorkerLimit.obstacle(job).ifPresent(reporter::workersLimited);
+          "learns on "
+              + limit.most()
+              + " of "
+              + wanted
+              + " workers: each needs an item of a batch, and room in Redis for its network");
     }
     return new RemoteHelpers(
         resources.exchange(),
         new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
         limit,
         resources.workerId(),
-        job.hyperparameters().batchSize(),
+        SharedData.of(job),
         reporter::workersMeasured,
         System::nanoTime);
   }

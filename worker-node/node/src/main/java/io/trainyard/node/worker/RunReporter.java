@@ -1,7 +1,5 @@
 package io.trainyard.node.worker;
 
-import java.time.Instant;
-import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
@@ -11,7 +9,7 @@ import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.IterationReport;
 import java.time.Clock;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,7 +35,6 @@ final class RunReporter {
   private Instant lastPoint = Instant.MIN;
   private @Nullable RunWorkers workers;
   private @Nullable RunWorkers unsentWorkers;
-  private @Nullable CodedReason workerLimit;
   private volatile RunProgress progress;
   private volatile @Nullable Score score;
 
@@ -115,13 +112,7 @@ final class RunReporter {
             phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING
                 ? workers
                 : null,
-            workerLimit);
-  }
-
-  /** Only one worker learns the run, although more were requested. */
-  void workersLimited(CodedReason why) {
-    workerLimit = why;
-    enterPhase(progress.phase());
+            /* workerLimit= */ null);
   }
 
   /** What each worker contributes; the next progress and the next metric contain it. */
@@ -142,24 +133,25 @@ final class RunReporter {
         report.imagesPerSecond());
     Instant learned = clock.instant().minus(report.age());
     lastPoint = learned.isAfter(lastPoint) ? learned : lastPoint;
-      RunWorkers measured = workers;
-      metrics.accept(
-          new Metric.Iteration(
-              attemptSpec.runId(),
-              attemptSpec.attempt(),
-              ++metricSequence,
-              workerId,
-              report.epoch(),
-              report.epochs(),
-              report.iteration(),
-              report.totalIterations(),
-              report.loss(),
-              report.imagesPerSecond(),
-lastPoint, measured == null ? null : measured.count(),
-              rounded(Score.accuracyOf(report.score())),
-              load.measure(nanoTime.getAsLong()),
-              unsentWorkers));
-      unsentWorkers = null;
+    RunWorkers measured = workers;
+    metrics.accept(
+        new Metric.Iteration(
+            attemptSpec.runId(),
+            attemptSpec.attempt(),
+            ++metricSequence,
+            workerId,
+            report.epoch(),
+            report.epochs(),
+            report.iteration(),
+            report.totalIterations(),
+            report.loss(),
+            report.imagesPerSecond(),
+            lastPoint,
+            measured == null ? null : measured.count(),
+            rounded(Score.accuracyOf(report.score())),
+            load.measure(nanoTime.getAsLong()),
+            unsentWorkers));
+    unsentWorkers = null;
   }
 
   /** Enough for a chart; all digits would make each metric longer. */

@@ -134,6 +134,22 @@ class DatasetLoaderIT {
     }
   }
 
+  @Test
+  void aHelperGetsTheOrderOfTheOwnerUnlessItHasTooLittleMemory() throws IOException {
+    try (DatasetLoader small =
+        new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 2), folder)) {
+      LoadedDataset owned = small.load(id, (chunks, total) -> {});
+
+      SplitData helped =
+          source.loadTraining(owned.manifest(), 2, (chunks, total) -> {}).orElseThrow();
+
+      assertThat(itemHashes(helped.shuffled(7, 1)))
+          .isEqualTo(itemHashes(owned.training().shuffled(7, 1)));
+      assertThat(small.loadTraining(owned.manifest(), 3, (chunks, total) -> {})).isEmpty();
+      assertThat(small.loadTraining(owned.manifest(), 0, (chunks, total) -> {})).isEmpty();
+    }
+  }
+
   private static List<Integer> itemHashes(ItemStream stream) throws IOException {
     List<Integer> hashes = new ArrayList<>();
     Batch batch = new Batch(1, IntStream.range(0, 28 * 28).toArray());

@@ -119,7 +119,7 @@ class HelperIT {
         "worker-2",
         exchange,
         HelperTraining.inEngine(
-            (run, stopped) -> new HelperDatasetInfo(LAYOUT, training), System::nanoTime),
+            (run, window, stopped) -> new HelperDatasetInfo(LAYOUT, training), System::nanoTime),
         System::nanoTime);
   }
 
@@ -151,7 +151,7 @@ class HelperIT {
                 new ExchangeKeys(runId, 1),
                 WorkerLimit.of(2, job),
                 "worker-1",
-                SETTINGS.batchSize(),
+                SharedData.of(job),
                 reports::add,
                 this::ownersTime)) {
       TrainingOutcome outcome =

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** An exchange for one thread, on a clock that waiting advances. */
 final class InMemoryExchange implements WorkerExchange {
   final AtomicLong clock = new AtomicLong();
-  private final Map<String, byte[]> values = new HashMap<>();
+  final Map<String, byte[]> values = new HashMap<>();
   private final Map<String, Deque<byte[]>> lists = new HashMap<>();
 
   @Override

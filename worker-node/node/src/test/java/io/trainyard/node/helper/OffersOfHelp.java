@@ -29,7 +29,7 @@ final class OffersOfHelp implements WorkerExchange {
   @Override
   public void push(String list, byte[] value) {
     exchange.push(list, value);
-    if (HelperPacket.decode(value).message() instanceof HelperMessage.Available available) {
+    if (HelperMessage.decode(value) instanceof HelperMessage.Available available) {
       offered = true;
       ready = available.ready();
     }

@@ -1,12 +1,12 @@
 package io.trainyard.node.helper;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.Round;
-import io.trainyard.engine.train.ShareResult;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class RemoteHelpersTest {
     int shares = helpers.sharesOfNextRound(0);
 
     assertThat(shares).isEqualTo(8);
-    assertThat(helpers.start(round(shares), NETWORK)).containsExactly(1);
+    assertThat(helpers.start(round(shares), NETWORK)).isEqualTo(1);
   }
 
   @Test
@@ -39,24 +39,57 @@ class RemoteHelpersTest {
   }
 
   @Test
-  void onlyTheFirstAnswerToTheCurrentRoundCounts() {
-    RemoteHelpers helpers = helpers(new WorkerLimit(3, true));
-    tell(new HelperMessage.Available("worker-2", true));
-    tell(new HelperMessage.Available("worker-3", true));
-    helpers.sharesOfNextRound(0);
+  void onlyAnswersToTheCurrentRoundCount() {
+    RemoteHelpers helpers = ready(3);
     helpers.start(round(3), NETWORK);
     answer(1, 1, 10);
-    assertThat(helpers.awaitResult(PATIENCE, () -> false)).map(ShareResult::share).contains(1);
+    assertThat(parameter(helpers, 1)).contains(10f);
 
     helpers.start(round(3), NETWORK);
     answer(1, 2, 11);
     answer(2, 1, 20);
-    answer(2, 1, 21);
-    answer(2, 2, 30);
 
-    assertThat(parameter(helpers)).contains(20f);
-    assertThat(parameter(helpers)).contains(30f);
-    assertThat(parameter(helpers)).isEmpty();
+    assertThat(parameter(helpers, 2)).isEmpty();
+    assertThat(parameter(helpers, 1)).contains(20f);
+  }
+
+  @Test
+  void aResultThatRedisHasEvictedIsMissing() {
+    RemoteHelpers helpers = ready(2);
+    helpers.start(round(2), NETWORK);
+    answer(1, 1, 10);
+
+    exchange.values.clear();
+
+    assertThat(parameter(helpers, 1)).isEmpty();
+  }
+
+  @Test
+  void theExchangeHoldsOnlyTheCurrentRoundAndNothingAtTheEnd() {
+    RemoteHelpers helpers = ready(2);
+    helpers.start(round(2), NETWORK);
+    answer(1, 1, 10);
+
+    helpers.start(round(2), NETWORK);
+    assertThat(exchange.values.keySet()).hasSize(2).allMatch(key -> key.contains(":run:1:2:"));
+
+    helpers.close();
+    assertThat(exchange.values).isEmpty();
+  }
+
+  @Test
+  void theLossesOfADivergedShareArrive() {
+    RemoteHelpers helpers = ready(2);
+    helpers.start(round(2), NETWORK);
+    double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
+    KEYS.result(1, 1, 2).store(exchange, NETWORK.parameters());
+    tell(new HelperMessage.Learned("worker-2", 1, 1, losses));
+
+    assertThat(
+            helpers
+                .awaitResult(1, PATIENCE, () -> false, (first, block, length) -> {})
+                .orElseThrow())
+        .isEqualTo(losses);
   }
 
   /** The run goes on with fewer workers instead of waiting for the slow one in each round. */
@@ -69,7 +102,7 @@ class RemoteHelpersTest {
 
     for (int second = 0; second < 150; second++) {
       helpers.start(round(shares), NETWORK);
-      helpers.awaitResult(PATIENCE, () -> false);
+      parameter(helpers, 1);
       exchange.clock.addAndGet(Duration.ofSeconds(1).toNanos());
       tell(new HelperMessage.Available("worker-2", true));
       shares = helpers.sharesOfNextRound(shares);
@@ -80,23 +113,42 @@ class RemoteHelpersTest {
 
   private RemoteHelpers helpers(WorkerLimit limit) {
     return new RemoteHelpers(
-        exchange, KEYS, limit, "worker-1", 32, workers -> {}, exchange.clock::get);
+        exchange,
+        KEYS,
+        limit,
+        "worker-1",
+        new SharedData(32, 0),
+        workers -> {},
+        exchange.clock::get);
   }
 
   private static Round round(int shares) {
     return new Round(1, 0, shares, Collections.nCopies(10, 0.001));
   }
 
-  private static Optional<Float> parameter(RemoteHelpers helpers) {
-    return helpers.awaitResult(PATIENCE, () -> false).map(result -> result.parameters()[0]);
+  private RemoteHelpers ready(int workers) {
+    RemoteHelpers helpers = helpers(new WorkerLimit(workers, true));
+    for (int worker = 2; worker <= workers; worker++) {
+      tell(new HelperMessage.Available("worker-" + worker, true));
+    }
+    helpers.sharesOfNextRound(0);
+    return helpers;
+  }
+
+  /** The first parameter of a share's result. */
+  private static Optional<Float> parameter(RemoteHelpers helpers, int share) {
+    FloatArray result = FloatArray.allocate(2);
+    return helpers
+        .awaitResult(share, PATIENCE, () -> false, result::put)
+        .map(losses -> result.toArray()[0]);
   }
 
   private void tell(HelperMessage message) {
-    exchange.push(KEYS.owner(), new HelperPacket(message).encode());
+    exchange.push(KEYS.owner(), message.encode());
   }
 
   private void answer(long round, int share, float parameter) {
-    HelperMessage learned = new HelperMessage.Learned("worker-2", round, share, new double[10]);
-    exchange.push(KEYS.owner(), new HelperPacket(learned, new float[] {parameter, 0}).encode());
+    KEYS.result(round, share, 2).store(exchange, FloatArray.of(new float[] {parameter, 0}));
+    tell(new HelperMessage.Learned("worker-2", round, share, new double[10]));
   }
 }

@@ -2,8 +2,6 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
@@ -12,6 +10,7 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WorkerLimitTest {
@@ -36,13 +35,13 @@ class WorkerLimitTest {
   }
 
   @Test
-  void tellsWhyALargeNetworkHasOneWorkerWhateverTheUserHasChosen() {
-    TrainingJob large = job(48_000, 128, 20_000);
+  void theLargestNetworksHaveAsManyWorkersAsRedisHasRoomFor() {
+    TrainingJob large = job(48_000, 128, 60_000);
 
-    assertThat(WorkerLimit.of(8, large).most()).isEqualTo(1);
-    assertThat(WorkerLimit.obstacle(large))
-        .contains(CodedReason.of(ReasonCode.ONE_WORKER_LARGE_NETWORK, 3_000_000L));
-    assertThat(WorkerLimit.obstacle(job(48_000, 128))).isEmpty();
+    assertThat(large.layout().parameters())
+        .isBetween(25_000_001L, NetworkLayout.MAX_TRAINABLE_PARAMETERS);
+    assertThat(WorkerLimit.of(8, large)).isEqualTo(new WorkerLimit(4, true));
+    assertThat(WorkerLimit.of(null, large)).isEqualTo(new WorkerLimit(4, false));
   }
 
   private static TrainingJob job(long items, int batch) {
@@ -50,7 +49,8 @@ class WorkerLimitTest {
   }
 
   private static TrainingJob job(long items, int batch, int inputs) {
-    Hyperparameters settings = new Hyperparameters(1, batch, 0.001, 5);
+    Hyperparameters settings =
+        new Hyperparameters(1, batch, 0.001, 5, Map.of("units", List.of(500)));
     NetworkLayout layout =
         NetworkLayout.of(ModelType.MLP, new ItemShape(List.of(inputs)), 3, settings);
     return TrainingJob.of(layout, settings, new Items(items), new Items(1), new Items(1));

@@ -69,7 +69,7 @@ final class SeededTrainingBackend implements TrainingBackend {
   }
 
   /** Loads the dataset chunk by chunk. */
-  private HelperTraining prepareHelp(RunToHelp run, BooleanSupplier stopped) {
+  private HelperTraining prepareHelp(RunToHelp run, int window, BooleanSupplier stopped) {
     for (int chunk = 0; chunk < 5; chunk++) {
       thread.sleep(CHUNK);
       if (stopped.getAsBoolean()) {

@@ -12,6 +12,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.train.Round;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.RemoteHelpers;
+import io.trainyard.node.helper.SharedData;
 import io.trainyard.node.helper.WorkerExchange;
 import io.trainyard.node.helper.WorkerLimit;
 import io.trainyard.node.run.EndReasons;
@@ -197,7 +198,7 @@ final class SeededTrainingSession implements TrainingSession {
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             limit,
             learning.workerId(),
-            1,
+            new SharedData(1, 0),
             now -> workers = now,
             process::nanoTime);
     SimulatedRounds created = new SimulatedRounds(opened, this::compute, process::nanoTime);

@@ -1,6 +1,5 @@
 package io.trainyard.node.simulation;
 
-import java.util.Collections;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.model.NetworkState;
@@ -8,14 +7,13 @@ import io.trainyard.engine.train.HelperWorkers;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.Round;
 import io.trainyard.engine.train.RoundLearner;
-import io.trainyard.engine.train.ShareResult;
 import io.trainyard.engine.train.WorkerCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -57,7 +55,8 @@ final class SimulatedRounds {
     long left = Math.min(perEpoch - inEpoch, untilSteering(from.iteration(), steering));
     int length = (int) Math.min(left, shares == 1 ? 1 : LONGEST);
     int epoch = (int) (from.iteration() / perEpoch) + 1;
-    Round round = new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()));
+    Round round =
+        new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()));
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner
@@ -91,12 +90,13 @@ final class SimulatedRounds {
           }
 
           @Override
-          public Set<Integer> start(Round round, NetworkState start) {
-            return Set.of();
+          public int start(Round round, NetworkState start) {
+            return 0;
           }
 
           @Override
-          public Optional<ShareResult> awaitResult(Duration patience, BooleanSupplier stopped) {
+          public Optional<double[]> awaitResult(
+              int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
             return Optional.empty();
           }
         };

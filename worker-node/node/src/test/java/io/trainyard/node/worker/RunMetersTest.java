@@ -1,6 +1,5 @@
 package io.trainyard.node.worker;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -13,6 +12,7 @@ import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunScenario;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,8 @@ class RunMetersTest {
       assertThat(value(MetricNames.RUN_LOSS)).isNaN();
       assertThat(value(MetricNames.RUN_ACCURACY)).isNaN();
       reporter.iterationDone(
-          new IterationReport(1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+          new IterationReport(
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
       reporter.epochDone(new EpochReport(1, 3, 10, 0.5, Optional.of(VALIDATED), 1, 2000));
 
       assertThat(value(MetricNames.RUN_LOSS)).isEqualTo(0.5);
@@ -48,7 +49,8 @@ class RunMetersTest {
   void speedIsZeroUnlessTheRunIsTraining() {
     try (RunMeters runMeters = new RunMeters(registry, attemptSpec, reporter)) {
       reporter.iterationDone(
-          new IterationReport(1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+          new IterationReport(
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
       reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
       assertThat(value(MetricNames.RUN_SPEED)).isZero();
@@ -58,7 +60,8 @@ class RunMetersTest {
   @Test
   void progressOfARunThatStoppedEarlyIsComplete() {
     reporter.iterationDone(
-        new IterationReport(7, 20, 700, 2_000, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+        new IterationReport(
+            7, 20, 700, 2_000, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
     reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
     reporter.stoppedEarly(new EarlyStopReport(7, 20, 705, 4, ScoreMetric.ACCURACY));

@@ -1,7 +1,5 @@
 package io.trainyard.node.worker;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunWorkers;
@@ -12,6 +10,8 @@ import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.run.RunScenario;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,8 @@ class RunReporterTest {
 
   @Test
   void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereLearned() {
-    reporter.iterationDone(new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2)));
+    reporter.iterationDone(
+        new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2)));
     reporter.iterationDone(new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO));
 
     assertThat(metrics).extracting(Metric.Iteration::at).containsExactly(NOW.minusSeconds(2), NOW);
@@ -90,6 +91,7 @@ class RunReporterTest {
             100,
             0.5,
             2_000,
-            Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy), Duration.ZERO));
+            Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy),
+            Duration.ZERO));
   }
 }

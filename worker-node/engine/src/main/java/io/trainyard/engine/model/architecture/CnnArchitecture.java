@@ -45,12 +45,21 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
 
   @Override
   public long parameters(ItemShape item, int outputs) {
+    return count(item, outputs, false);
+  }
+
+  @Override
+  public long parameterUses(ItemShape item, int outputs) {
+    return count(item, outputs, true);
+  }
+
+  private long count(ItemShape item, int outputs, boolean atEachPixel) {
     long sum = 0;
     long channels = inputFormat().shape(item).get(0);
     long rows = item.length(0);
     long columns = item.length(1);
     for (int size : filters) {
-      sum += (9 * channels + 1) * size;
+      sum += (9 * channels + 1) * size * (atEachPixel ? (rows - 2) * (columns - 2) : 1);
       channels = size;
       rows = (rows - 2) / 2;
       columns = (columns - 2) / 2;

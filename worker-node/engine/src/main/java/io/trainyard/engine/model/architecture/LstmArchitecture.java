@@ -25,6 +25,11 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
     return sum + (inputs + 1) * outputs;
   }
 
+  @Override
+  public long parameterUses(ItemShape item, int outputs) {
+    return parameters(item, outputs) * inputFormat().shape(item).get(1);
+  }
+
   /** Each layer gives the next one its units of all steps; the last one only those at the end. */
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {

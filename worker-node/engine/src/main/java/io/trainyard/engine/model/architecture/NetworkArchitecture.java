@@ -28,6 +28,11 @@ public interface NetworkArchitecture {
   /** The number of trainable parameters, with those of the output layer. */
   long parameters(ItemShape item, int outputs);
 
+  /** How often the forward pass of one item multiplies by a parameter, roughly. */
+  default long parameterUses(ItemShape item, int outputs) {
+    return parameters(item, outputs);
+  }
+
   void addTo(HiddenLayers layers, ItemShape item);
 
   /**

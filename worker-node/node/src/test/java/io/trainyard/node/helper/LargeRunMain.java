@@ -1,0 +1,151 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.cache.RedisSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.awaitility.Awaitility;
+
+/**
+ * One worker of a run with one of the largest networks and a streamed dataset. The argument is
+ * {@code helper}, {@code helped} or {@code alone}; the variable REDIS has the address.
+ */
+final class LargeRunMain implements TrainingListener {
+  private static final int COLUMNS = 20_000;
+  private static final int CHUNKS = 4;
+  private static final int ITEMS_PER_CHUNK = 2;
+  private static final ItemShape SHAPE = new ItemShape(List.of(COLUMNS));
+  private static final Hyperparameters SETTINGS =
+      new Hyperparameters(2, 4, 1e-5, 5, Map.of("units", List.of(1590), "keep", "best"));
+  private static final NetworkLayout LAYOUT = NetworkLayout.of(ModelType.MLP, SHAPE, 2, SETTINGS);
+
+  /** Like a checkpoint that is stored while the next round runs. */
+  private final List<NetworkState> beingSaved = new ArrayList<>();
+
+  private LargeRunMain() {}
+
+  public static void main(String[] args) throws IOException {
+    RedisSettings redis = new RedisSettings(URI.create(System.getenv("REDIS")));
+    try (RedisExchange exchange = new RedisExchange(redis)) {
+      if (args[0].equals("helper")) {
+        help(exchange);
+      } else {
+        new LargeRunMain().train(args[0], exchange);
+      }
+    }
+  }
+
+  private static void help(WorkerExchange exchange) {
+    RunSpec spec = new RunSpec(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
+    HelperTraining.Loader trainings =
+        HelperTraining.inEngine(
+            (run, window, stopped) -> new HelperDatasetInfo(LAYOUT, streamed(window)),
+            System::nanoTime);
+    // A clock that runs at a tenth: the owner may take long to start on a busy machine.
+    new HelperSession(
+            new RunToHelp("helped", 1, spec, "data"),
+            "worker-2",
+            exchange,
+            trainings,
+            () -> System.nanoTime() / 10)
+        .run();
+  }
+
+  private void train(String runId, WorkerExchange exchange) throws IOException {
+    TrainingJob job = TrainingJob.of(LAYOUT, SETTINGS, streamed(3), streamed(1), streamed(1));
+    ExchangeKeys keys = new ExchangeKeys(runId, 1);
+    if (runId.equals("helped")) {
+      awaitHelper(exchange, keys, job);
+    }
+    // With a clock that stands still, a helper is never late.
+    try (RemoteHelpers helpers =
+        new RemoteHelpers(
+            exchange,
+            keys,
+            WorkerLimit.of(2, job),
+            "worker-1",
+            SharedData.of(job),
+            workers ->
+                workers
+                    .speeds()
+                    .forEach(speed -> System.out.println("learned by " + speed.worker())),
+            () -> 0)) {
+      TrainingOutcome outcome =
+          new Trainer(System::nanoTime)
+              .train(job, this, StopSignal.none(), SteeringSource.none(), helpers);
+      System.out.println(
+          "parameters " + ((TrainingOutcome.Finished) outcome).network().parameterHash());
+    }
+  }
+
+  private static void awaitHelper(WorkerExchange exchange, ExchangeKeys keys, TrainingJob job) {
+    HelperMessage ready = new HelperMessage.Available("worker-2", true);
+    exchange.push(
+        keys.helper("worker-2"), new HelperMessage.Prepare(SharedData.of(job).window()).encode());
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                exchange
+                    .pop(keys.owner(), Duration.ZERO)
+                    .map(HelperMessage::decode)
+                    .filter(ready::equals)
+                    .isPresent());
+    exchange.push(keys.owner(), ready.encode());
+  }
+
+  @Override
+  public void checkpointPossible(RunningTraining training, boolean epochEnded) {
+    if (epochEnded) {
+      beingSaved.forEach(NetworkState::release);
+      beingSaved.clear();
+      beingSaved.add(training.copyState().network());
+    }
+  }
+
+  private static SplitData streamed(int window) {
+    ChunkSource source =
+        new ChunkSource() {
+          @Override
+          public int chunks() {
+            return CHUNKS;
+          }
+
+          @Override
+          public Chunk load(int index) {
+            Random random = new Random(index);
+            ByteBuffer raw = ByteBuffer.allocate(ITEMS_PER_CHUNK * (Short.BYTES + COLUMNS));
+            byte[] item = new byte[COLUMNS];
+            for (short label = 0; label < ITEMS_PER_CHUNK; label++) {
+              random.nextBytes(item);
+              raw.putShort(label).put(item);
+            }
+            return new ChunkCodec(SHAPE, 2).unpack(raw.array());
+          }
+        };
+    return new StreamedSplitData(source, CHUNKS * ITEMS_PER_CHUNK, window, Runnable::run);
+  }
+}
