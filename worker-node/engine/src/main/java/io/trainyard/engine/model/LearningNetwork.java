@@ -7,12 +7,6 @@ public interface LearningNetwork {
   /** Takes effect with the next step; the optimizer's moments stay unchanged. */
   void setLearningRate(double learningRate);
 
-  /** Copies the parameters into the heap. */
-  float[] parameters();
-
-  /** The current counts with the given arrays, which are not copied. */
-  NetworkState stateWith(float[] parameters, float[] updater);
-
   /** Copies everything that learning changes. */
   NetworkState state();
 

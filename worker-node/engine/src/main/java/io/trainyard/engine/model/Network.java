@@ -150,7 +150,6 @@ public final class Network implements LearningNetwork {
   }
 
   /** Copies the parameters into the heap, in DL4J's flat order. For networks of moderate size. */
-  @Override
   public float[] parameters() {
     return copyParameters().toArray();
   }
@@ -158,12 +157,6 @@ public final class Network implements LearningNetwork {
   /** Copies the parameters, in DL4J's flat order. */
   public FloatArray copyParameters() {
     return liveParameters().copy();
-  }
-
-  @Override
-  public NetworkState stateWith(float[] parameters, float[] updater) {
-    return new NetworkState(
-        parameters, updater, network.getIterationCount(), network.getEpochCount());
   }
 
   /** Copies everything that learning changes. Takes about a millisecond for a default network. */

@@ -49,18 +49,8 @@ final class VirtualNetwork implements LearningNetwork {
   }
 
   @Override
-  public float[] parameters() {
-    return new float[] {first, second};
-  }
-
-  @Override
-  public NetworkState stateWith(float[] parameters, float[] updater) {
-    return new NetworkState(parameters, updater, iteration, epoch);
-  }
-
-  @Override
   public NetworkState state() {
-    return stateWith(parameters(), new float[] {moment});
+    return new NetworkState(new float[] {first, second}, new float[] {moment}, iteration, epoch);
   }
 
   @Override
