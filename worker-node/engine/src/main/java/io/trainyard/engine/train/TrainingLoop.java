@@ -202,7 +202,8 @@ final class TrainingLoop implements RunningTraining {
   }
 
   private TrainingOutcome diverged(long at, double loss) {
-    TrainingProgress end = TrainingProgress.atEndOfEpoch(epochsDone, at, updates.applied());
+    int begun = Math.min(epochsDone + 1, hyperparameters().epochs());
+    TrainingProgress end = TrainingProgress.atEndOfEpoch(begun, at, updates.applied());
     return new TrainingOutcome.Diverged(
         at, loss, hyperparameters().learningRate(), fallback.asStateAfter(end));
   }

@@ -39,7 +39,7 @@ class DivergenceTest implements TrainingListener {
             .kept()
             .orElseThrow();
 
-    TrainingOutcome next = train(job(1, 0.01, Map.of()).continuingFrom(kept.state().network()), 1);
+    TrainingOutcome next = train(job(2, 0.01, Map.of()).continuingFrom(kept.state().network()), 1);
 
     assertThat(kept.iteration()).isEqualTo(70);
     assertThat(((TrainingOutcome.Finished) next).test().score().value()).isGreaterThan(0.8);

@@ -9,6 +9,8 @@ public final class SaferLearningRate {
   private SaferLearningRate() {}
 
   /**
+   * A tenth of the last rate, unless the submitted or a usual one is lower.
+   *
    * @param submitted the rate with which the run started
    * @param last the rate with which it diverged
    */

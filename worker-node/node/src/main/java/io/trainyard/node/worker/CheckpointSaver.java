@@ -114,6 +114,8 @@ final class CheckpointSaver {
   }
 
   /**
+   * Saves any state in the same way.
+   *
    * @param state gives a copy, which is released afterwards
    * @return false if a checkpoint of this iteration exists already
    */

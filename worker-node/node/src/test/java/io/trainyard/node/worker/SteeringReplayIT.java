@@ -10,6 +10,10 @@ import io.trainyard.contract.journal.JournalEvent.SteerApplied;
 import io.trainyard.contract.journal.JournalEvent.SteerRequested;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.Score;
@@ -35,12 +39,15 @@ import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.testing.CassandraTables;
 import io.trainyard.node.testing.RealServices;
 import io.trainyard.node.testing.RealServicesExtension;
+import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run that is steered and then lost before its first checkpoint, in the real engine. */
+/** Runs that are steered before their first checkpoint, in the real engine. */
 @Tag("long")
 @ExtendWith(RealServicesExtension.class)
 class SteeringReplayIT {
@@ -64,8 +71,74 @@ class SteeringReplayIT {
   @Test
   void theNextAttemptAppliesTheSteeringAtTheSameIterationWithoutACheckpoint(RealServices services)
       throws Exception {
+    onWorker(services, SteeringReplayIT::replaysSteering);
+  }
+
+  @Test
+  void aRunThatIsSteeredToAHugeRateFailsAndCanBeContinuedFromItsBestNetwork(RealServices services)
+      throws Exception {
+    onWorker(services, SteeringReplayIT::continuesAfterDivergence);
+  }
+
+  private static void replaysSteering(
+      EngineTrainingBackend.TrainingResources resources, String dataset) throws Exception {
+    RunScenario scenario = new RunScenario();
+    Owner owner = scenario.worker("worker-1");
+    scenario.submitted("a").opened("a", 1).then(new Claimed("a", 1, owner));
+    scenario.then(new Started("a", 1, owner, 0, RunScenario.START, RunScenario.START));
+    AttemptSpec first = attemptSpec(scenario, 1, dataset);
+    scenario.then(new SteerRequested("a", SteerKey.LEARNING_RATE, RATE));
+    Steering request = scenario.run("a").steering().requests().get(0);
+
+    RecordingSessionListener steered = train(first, resources, request);
+    scenario.then(new SteerApplied("a", 1, owner, request.request(), steered.appliedAfter));
+    scenario.then(new AttemptLost("a", 1, owner, "was killed"));
+    scenario.opened("a", 2).then(new Claimed("a", 2, owner));
+    AttemptSpec second = attemptSpec(scenario, 2, dataset);
+    RecordingSessionListener again = train(second, resources, null);
+    RecordingSessionListener unsteered = train(first, resources, null);
+
+    assertThat(steered.appliedAfter).isPositive();
+    assertThat(second.checkpoints()).isEmpty();
+    assertThat(again.resumedFrom).isZero();
+    assertThat(again.model()).isEqualTo(steered.model());
+    assertThat(again.model()).isNotEqualTo(unsteered.model());
+  }
+
+  private static void continuesAfterDivergence(
+      EngineTrainingBackend.TrainingResources resources, String dataset) throws Exception {
+    RunScenario scenario = new RunScenario();
+    scenario.running("a", scenario.worker("worker-1"));
+    scenario.then(new SteerRequested("a", SteerKey.LEARNING_RATE, 10));
+    RunSpec spec =
+        new RunSpec(
+            ModelType.MLP, "mnist", new Hyperparameters(2, 16, 0.001, 5), null, List.of(), 1);
+
+    RecordingSessionListener diverged =
+        train(
+            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of()),
+            resources,
+            scenario.run("a").steering().requests().get(0));
+    Checkpoint kept = diverged.saved.get(diverged.saved.size() - 1);
+    RecordingSessionListener continued =
+        train(new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of()), resources, null);
+
+    RunError error = ((SessionOutcome.PermanentFailure) diverged.outcome.get()).error();
+    assertThat(error.code()).isEqualTo("DIVERGED");
+    assertThat(error.message()).contains("of iteration " + diverged.appliedAfter + ", is kept");
+    assertThat(kept.epoch()).isEqualTo(1);
+    assertThat(continued.resumedFrom).isEqualTo(kept.iteration());
+    assertThat(((SessionOutcome.Finished) continued.outcome.get()).result().testScore().value())
+        .isGreaterThan(0.8);
+  }
+
+  private interface WorkerTest {
+    void run(EngineTrainingBackend.TrainingResources resources, String dataset) throws Exception;
+  }
+
+  private void onWorker(RealServices services, WorkerTest test) throws Exception {
     ExecutorService background = Executors.newSingleThreadExecutor();
-    try (KafkaTestBroker kafka = KafkaTestBroker.start(folder.resolve("kafka"));
+    try (KafkaTestBroker kafka = KafkaTestBroker.start(Files.createTempDirectory(folder, "kafka"));
         TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters);
         CassandraSession session = services.cassandra(meters);
         RedisCache redis = services.redis(meters);
@@ -91,26 +164,7 @@ class SteeringReplayIT {
                 Clock.systemUTC(),
                 background,
                 exchange);
-        RunScenario scenario = new RunScenario();
-        Owner owner = scenario.worker("worker-1");
-        scenario.submitted("a").opened("a", 1).then(new Claimed("a", 1, owner));
-        scenario.then(new Started("a", 1, owner, 0, RunScenario.START, RunScenario.START));
-        AttemptSpec first = attemptSpec(scenario, 1, dataset);
-        scenario.then(new SteerRequested("a", SteerKey.LEARNING_RATE, RATE));
-        Steering request = scenario.run("a").steering().requests().get(0);
-
-        RecordingSessionListener steered = train(first, resources, request);
-        scenario.then(new SteerApplied("a", 1, owner, request.request(), steered.appliedAfter));
-        scenario.then(new AttemptLost("a", 1, owner, "was killed"));
-        scenario.opened("a", 2).then(new Claimed("a", 2, owner));
-        AttemptSpec second = attemptSpec(scenario, 2, dataset);
-        RecordingSessionListener again = train(second, resources, null);
-        RecordingSessionListener unsteered = train(first, resources, null);
-
-        assertThat(steered.appliedAfter).isPositive();
-        assertThat(second.checkpoints()).isEmpty();
-        assertThat(again.model()).isEqualTo(steered.model());
-        assertThat(again.model()).isNotEqualTo(unsteered.model());
+        test.run(resources, dataset);
       }
     } finally {
       background.shutdown();
@@ -155,6 +209,8 @@ class SteeringReplayIT {
     private final @Nullable Steering toRequest;
     private final CompletableFuture<SessionOutcome> outcome = new CompletableFuture<>();
     private @Nullable TrainingSession session;
+    private final List<Checkpoint> saved = new CopyOnWriteArrayList<>();
+    private long resumedFrom;
     private int steps;
     private long appliedAfter = -1;
 
@@ -174,7 +230,7 @@ class SteeringReplayIT {
 
     @Override
     public void ready(TrainingStart start) {
-      assertThat(start.resumedFrom()).isZero();
+      resumedFrom = start.resumedFrom();
       session().begin();
     }
 
@@ -202,6 +258,7 @@ class SteeringReplayIT {
     @Override
     public void checkpointSaved(Checkpoint checkpoint) {
       assertThat(checkpoint.iteration()).isPositive();
+      saved.add(checkpoint);
     }
 
     @Override
