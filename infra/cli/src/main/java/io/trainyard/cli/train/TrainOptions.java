@@ -33,8 +33,7 @@ final class TrainOptions {
       paramLabel = "N",
       description =
           "The number of workers that train the run together (default: all free workers, which can"
-              + " change during the run). Datasets that do not fit into the memory of a worker, and"
-              + " networks of more than 3,000,000 parameters, use one worker.")
+              + " change during the run). The largest networks use at most four.")
   private @Nullable Integer workers;
 
   @Option(names = "--name", paramLabel = "NAME", description = "A name for the run.")
