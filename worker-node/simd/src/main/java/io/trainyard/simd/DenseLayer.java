@@ -11,9 +11,9 @@ import java.util.Arrays;
  */
 final class DenseLayer implements Layer {
   /** Both are whole tiles. Blocks stay in the processor's second cache. */
-  private static final int BLOCK_INPUTS = Integer.getInteger("bi", 1024);
+  private static final int BLOCK_INPUTS = 1024;
 
-  private static final int BLOCK_UNITS = Integer.getInteger("bu", 48);
+  private static final int BLOCK_UNITS = 96;
 
   private final LayerParameters parameters;
   private final int inputs;
@@ -48,7 +48,7 @@ final class DenseLayer implements Layer {
 
   @Override
   public long heapNumbers(int items) {
-    return items * (inputs + 2L * units + BLOCK_INPUTS) + 2 * BLOCK_INPUTS * BLOCK_UNITS;
+    return items * (inputs + 2L * units + BLOCK_INPUTS) + 2L * BLOCK_INPUTS * BLOCK_UNITS;
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * numbers and never reaches a result. Not thread-safe.
  */
 final class Matrix {
-  private static final int PADDING = Math.max(32, Tile.WIDTH);
+  private static final int PADDING = Math.max(32, Tile.NARROW);
   private static final int TRANSPOSED_AT_ONCE = 8;
 
   private float[][] rows = new float[0][];

@@ -16,7 +16,7 @@ import jdk.incubator.vector.FloatVector;
  */
 final class Panels {
   /** Sums are rounded after each panel, so its depth must not depend on the processor. */
-  private static final int MOST_DEPTH = Integer.getInteger("d", 200);
+  private static final int MOST_DEPTH = 160;
 
   private final Tile tile = new Tile();
 
@@ -24,6 +24,7 @@ final class Panels {
   private float[][] panels = new float[0][];
 
   private int height;
+  private int width;
   private int depth;
   private int across;
 
@@ -36,10 +37,9 @@ final class Panels {
   }
 
   private void packRow(float[] row, int from, int firstPanel, int to) {
-    for (int i = 0; i < across; i++) {
-      float[] panel = panels[firstPanel + i];
-      FloatVector.fromArray(FLOATS, row, from + i * WIDTH).intoArray(panel, to);
-      FloatVector.fromArray(FLOATS, row, from + i * WIDTH + LANES).intoArray(panel, to + LANES);
+    for (int column = 0; column < width; column += LANES) {
+      FloatVector.fromArray(FLOATS, row, from + column)
+          .intoArray(panels[firstPanel + column / WIDTH], to + column % WIDTH);
     }
   }
 
@@ -73,6 +73,7 @@ final class Panels {
   private void reserve(int rows, int columns) {
     int down = (rows - 1) / MOST_DEPTH + 1;
     height = rows;
+    width = columns;
     depth = (rows - 1) / down + 1;
     across = (columns - 1) / WIDTH + 1;
     int length = panels.length == 0 ? 0 : panels[0].length;
@@ -91,32 +92,12 @@ final class Panels {
   void multiply(Block left, int rows, Block result, boolean add) {
     for (int from = 0; from < height; from += depth) {
       for (int i = 0; i < across; i++) {
-        float[] panel = panels[from / depth * across + i];
-        multiplyPanel(
-            left.right(from),
-            rows,
-            panel,
-            Math.min(depth, height - from),
-            result.right(i * WIDTH),
-            add || from > 0);
-      }
-    }
-  }
-
-  private void multiplyPanel(
-      Block left, int rows, float[] panel, int length, Block result, boolean add) {
-    float[][] factors = left.matrix().rows();
-    float[][] sums = result.matrix().rows();
-    int firstFactor = left.firstRow();
-    int from = left.column();
-    int firstSum = result.firstRow();
-    int column = result.column();
-    for (int row = 0; row < rows; row += Tile.HEIGHT) {
-      tile.compute(factors, firstFactor + row, from, panel, length);
-      if (add) {
-        tile.addTo(sums, firstSum + row, column);
-      } else {
-        tile.copyTo(sums, firstSum + row, column);
+        Tile.Panel panel =
+            new Tile.Panel(
+                panels[from / depth * across + i],
+                Math.min(depth, height - from),
+                width - i * WIDTH);
+        tile.multiply(left.right(from), rows, panel, result.right(i * WIDTH), add || from > 0);
       }
     }
   }

@@ -26,6 +26,8 @@ public final class SimdNetworkBuilder {
   }
 
   /**
+   * Adds an LSTM without peepholes.
+   *
    * @param lastOnly whether the output is that of the last step instead of a sequence
    */
   public void addLstm(int units, boolean lastOnly) {
@@ -40,6 +42,8 @@ public final class SimdNetworkBuilder {
   }
 
   /**
+   * Drops inputs of the next layer.
+   *
    * @param kept the share of the numbers that stay
    */
   public void addDropout(double kept) {
@@ -47,6 +51,8 @@ public final class SimdNetworkBuilder {
   }
 
   /**
+   * Returns the network.
+   *
    * @throws IllegalStateException if the layers do not have exactly the given parameters
    */
   public SimdNetwork build() {

@@ -26,7 +26,7 @@ class SimdNetworkTest {
     builder.addDropout(0.7);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(969555316);
+    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(-1574209938);
   }
 
   @Test
