@@ -76,8 +76,13 @@ public final class ReasonTexts {
     return known.size() < coded.size() ? sentence : String.join(" ", known);
   }
 
-  /** The text of a code; empty if this version does not know it. */
+  /** The text of a code; empty if this version does not know it or its values. */
   public static Optional<String> text(Translations texts, CodedReason reason) {
-    return texts.find("reason." + reason.code(), new ReasonValues(texts).of(reason));
+    try {
+      return texts.find("reason." + reason.code(), new ReasonValues(texts).of(reason));
+    } catch (IllegalArgumentException e) {
+      // An imported run may have values of another type than its code; its sentence stays.
+      return Optional.empty();
+    }
   }
 }

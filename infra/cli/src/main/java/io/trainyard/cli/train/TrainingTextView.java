@@ -139,7 +139,7 @@ final class TrainingTextView implements TrainingView {
   private void epoch(Metric.Epoch epoch) {
     Score score = epoch.validationScore();
     line(
-        "epoch %s/%s: loss %s%s, %s, %s"
+        "epoch %s/%s: mean loss %s%s, %s, %s"
             .formatted(
                 epoch.epoch(),
                 epoch.epochs(),

@@ -87,7 +87,7 @@ class TrainCommandTest {
                 + " mirror; time: 4.2 s.",
             "QUEUED: Waits for a free worker (2 busy).",
             "RUNNING: Learns on worker-1.",
-            "epoch 1/2: loss 0.2100, validation accuracy 97.12 %, 3,100 items/s, 17.5 s",
+            "epoch 1/2: mean loss 0.2100, validation accuracy 97.12 %, 3,100 items/s, 17.5 s",
             "Run r-1 SUCCEEDED: test accuracy 98.71 % on 10,000 test items, loss 0.0391",
             "Test accuracy of each class:",
             "0           4,100   97.56 %",
@@ -180,7 +180,7 @@ class TrainCommandTest {
 
     assertThat(connections).hasValue(2);
     assertThat(cluster.lines())
-        .filteredOn(line -> line.startsWith("epoch 1/2: loss 0.21"))
+        .filteredOn(line -> line.startsWith("epoch 1/2: mean loss 0.21"))
         .hasSize(1);
     assertThat(cluster.out()).contains("connection lost").contains("reconnected");
   }
