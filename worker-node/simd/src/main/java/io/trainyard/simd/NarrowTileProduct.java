@@ -32,7 +32,8 @@ final class NarrowTileProduct {
     FloatVector b4 = a0;
     FloatVector a5 = a0;
     FloatVector b5 = a0;
-    for (int i = 0; i < depth; i++) { int at = i * WIDTH;
+    for (int i = 0; i < depth; i++) {
+      int at = i * WIDTH;
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
       FloatVector x = FloatVector.broadcast(FLOATS, left0[from + i]);

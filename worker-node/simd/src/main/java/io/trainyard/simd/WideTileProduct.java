@@ -45,7 +45,8 @@ final class WideTileProduct {
     FloatVector b5 = a0;
     FloatVector c5 = a0;
     FloatVector d5 = a0;
-    for (int i = 0; i < depth; i++) { int at = i * WIDTH;
+    for (int i = 0; i < depth; i++) {
+      int at = i * WIDTH;
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
       FloatVector c = FloatVector.fromArray(FLOATS, panel, at + 2 * LANES);
