@@ -12,8 +12,14 @@ public record OptimizerStep(
   /** What the optimizer remembers of earlier gradients. */
   public sealed interface Rule {}
 
-  /** Its state is the means of all parameters, and then their mean squares. */
-  public record Adam(double beta1, double beta2, double epsilon) implements Rule {}
+  /**
+   * Its state is the means of all parameters, and then their mean squares.
+   *
+   * @param parts into how many parts the batch is divided, of which this network learns one. The
+   *     gradient of a part has that many times the variance. Adam divides by the mean square, so
+   *     its steps would shrink; it estimates the square for the whole batch instead
+   */
+  public record Adam(double beta1, double beta2, double epsilon, int parts) implements Rule {}
 
   /** Its state is the velocity of each parameter. */
   public record Nesterov(double momentum) implements Rule {}

@@ -61,7 +61,7 @@ final class ParameterUpdate implements GradientReceiver {
         weights ? (float) (1 - step.learningRate() * step.decay()) : 1);
     if (step.rule() instanceof Adam adam) {
       state.get(parameters.limit() + first, squares, 0, length);
-      updateMoments(length, (float) adam.beta1(), (float) adam.beta2());
+      updateMoments(length, (float) adam.beta1(), (float) adam.beta2(), 1f / adam.parts());
       stepByMoments(length, (float) adam.epsilon());
       state.put(parameters.limit() + first, squares, 0, length);
     } else if (step.rule() instanceof Nesterov nesterov) {
@@ -81,13 +81,15 @@ final class ParameterUpdate implements GradientReceiver {
     }
   }
 
-  private void updateMoments(int length, float beta1, float beta2) {
+  /** The mean stands for the true gradient; of what the square has beyond that, a share counts. */
+  private void updateMoments(int length, float beta1, float beta2, float share) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector gradient = FloatVector.fromArray(FLOATS, gradients, i);
       FloatVector mean =
           FloatVector.fromArray(FLOATS, means, i).mul(beta1).add(gradient.mul(1 - beta1));
       FloatVector square = FloatVector.fromArray(FLOATS, squares, i).mul(beta2);
-      square = gradient.fma(gradient.mul(1 - beta2), square);
+      square = gradient.fma(gradient.mul((1 - beta2) * share), square);
+      square = mean.fma(mean.mul((1 - beta2) * (1 - share)), square);
       mean.blend(0f, mean.abs().lt(SMALLEST)).intoArray(means, i);
       square.blend(0f, square.lt(SMALLEST * SMALLEST)).intoArray(squares, i);
     }

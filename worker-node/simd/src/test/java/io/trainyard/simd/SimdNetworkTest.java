@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The engine's tests compare these networks with DL4J's. */
 class SimdNetworkTest {
-  private static final OptimizerStep.Rule ADAM = new OptimizerStep.Adam(0.9, 0.999, 1e-8);
+  private static final OptimizerStep.Rule ADAM = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
 
   private final SplittableRandom random = new SplittableRandom(1);
 

@@ -9,16 +9,21 @@ sealed interface Computation permits SimdComputation, Dl4jComputation {
   /** Returns the answers, item by item. */
   float[] predict(Batch batch);
 
-  /**
-   * Changes the parameters by one step, and counts the iteration.
-   *
-   * @param classWeights how much an item of each class counts; null if all count the same
-   * @param seed of the dropout
-   */
-  Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed);
+  /** Changes the parameters by one step, and counts the iteration. */
+  Step learn(Batch batch, Settings settings);
 
   /** Frees native memory of its own at once. */
   default void release() {}
+
+  /**
+   * What may differ from step to step.
+   *
+   * @param classWeights how much an item of each class counts; null if all count the same
+   * @param seed of the dropout
+   * @param parts see {@link Network#learn(Batch, int)}
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Settings(double learningRate, float @Nullable [] classWeights, long seed, int parts) {}
 
   /**
    * How good the network was on a batch before it learned it.

@@ -12,7 +12,7 @@ import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * DL4J's own layers: the reference for tests, and the fallback where {@link SimdComputation} cannot
- * run. Several times slower.
+ * run. Several times slower, and its Adam does not know that a batch is only a part.
  */
 final class Dl4jComputation implements Computation {
   /** DL4J does not return its answers from a step, so a score takes another pass. */
@@ -35,7 +35,8 @@ final class Dl4jComputation implements Computation {
   }
 
   @Override
-  public Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed) {
+  public Step learn(Batch batch, Settings settings) {
+    float[] classWeights = settings.classWeights();
     if (classWeights != null && classWeights != weightsOfLoss) {
       BaseOutputLayer output = (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
       output.setLossFn(target.weightedLoss(classWeights));
@@ -44,13 +45,13 @@ final class Dl4jComputation implements Computation {
     // DL4J's own method rebuilds the updater and misses the layer inside LastTimeStep.
     for (UpdaterBlock block :
         ((BaseMultiLayerUpdater<?>) network.getUpdater()).getUpdaterBlocks()) {
-      block.getGradientUpdater().getConfig().setLrAndSchedule(learningRate, null);
+      block.getGradientUpdater().getConfig().setLrAndSchedule(settings.learningRate(), null);
     }
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
     // DL4J's loss includes this penalty for large weights; no other loss that users see does.
     double penalty = network.calcRegularizationScore(true);
-    Nd4j.getRandom().setSeed(seed);
+    Nd4j.getRandom().setSeed(settings.seed());
     network.fit(arrays.features(batch), arrays.targets(batch));
     return new Step(network.score() - penalty, score);
   }

@@ -126,9 +126,19 @@ public final class Network implements LearningNetwork {
    * @return its mean loss before the step, in which classes have their weights
    */
   public double learn(Batch batch) {
+    return learn(batch, 1);
+  }
+
+  /**
+   * Learns from a part of a batch, with steps as large as those for the whole batch.
+   *
+   * @param parts the number of networks that each learn a part, and are averaged afterwards
+   */
+  public double learn(Batch batch, int parts) {
     // So that a resumed training has the same randomness, it depends only on seed and iteration.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
-    Computation.Step step = computation.learn(batch, learningRate, classWeights, seed);
+    Computation.Step step =
+        computation.learn(batch, new Computation.Settings(learningRate, classWeights, seed, parts));
     if (step.score() != null) {
       trainingScore = step.score();
     }

@@ -44,14 +44,15 @@ enum Optimizer {
   }
 
   /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
-  OptimizerStep step(double learningRate, long iteration, double weightDecay) {
+  OptimizerStep step(double learningRate, long iteration, double weightDecay, int parts) {
     OptimizerStep.Rule rule =
         this == SGD
             ? new OptimizerStep.Nesterov(MOMENTUM)
             : new OptimizerStep.Adam(
                 Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY,
                 Adam.DEFAULT_ADAM_BETA2_VAR_DECAY,
-                Adam.DEFAULT_ADAM_EPSILON);
+                Adam.DEFAULT_ADAM_EPSILON,
+                parts);
     return this == ADAMW
         ? new OptimizerStep(rule, learningRate, iteration, 0, weightDecay)
         : new OptimizerStep(rule, learningRate, iteration, weightDecay, 0);

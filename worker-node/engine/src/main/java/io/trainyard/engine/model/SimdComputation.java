@@ -13,7 +13,6 @@ import java.nio.FloatBuffer;
 import java.util.Optional;
 import org.bytedeco.javacpp.FloatPointer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /** The fast path: the layers of module simd, on the native memory of the DL4J network. */
@@ -55,7 +54,8 @@ final class SimdComputation implements Computation {
   }
 
   @Override
-  public Step learn(Batch batch, double learningRate, float @Nullable [] classWeights, long seed) {
+  public Step learn(Batch batch, Settings settings) {
+    float[] classWeights = settings.classWeights();
     int outputs = target.outputs();
     float[] answers = new float[batch.items() * outputs];
     double[] loss = {0};
@@ -66,13 +66,16 @@ final class SimdComputation implements Computation {
           System.arraycopy(output, 0, answers, item * outputs, outputs);
           loss[0] += target.lossAndError(batch, item, weight, output);
         };
-    layers().learn(batch.features(), batch.items(), seed, error, nextStep(learningRate), memory());
+    layers()
+        .learn(
+            batch.features(), batch.items(), settings.seed(), error, nextStep(settings), memory());
     network.setIterationCount(network.getIterationCount() + 1);
     return new Step(loss[0] / batch.items(), target.score(batch, answers));
   }
 
-  private OptimizerStep nextStep(double learningRate) {
-    return optimizer.step(learningRate, network.getIterationCount(), weightDecay);
+  private OptimizerStep nextStep(Settings settings) {
+    return optimizer.step(
+        settings.learningRate(), network.getIterationCount(), weightDecay, settings.parts());
   }
 
   private LearningMemory memory() {

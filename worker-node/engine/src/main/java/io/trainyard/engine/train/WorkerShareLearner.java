@@ -82,7 +82,7 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
       }
       Batch part = loadBatch(items.get(), to - from);
       network.setLearningRate(round.learningRates().get(i));
-      losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part));
+      losses[i] = timer.time(TrainingPhase.TRAIN, () -> network.learn(part, round.shares()));
       scores[i] = network.trainingScore();
     }
     return Optional.of(losses);
