@@ -47,7 +47,8 @@ final class LstmLayer implements Layer {
 
   @Override
   public long heapNumbers(int items) {
-    long ofStep = 2L * weights.sources() + (LstmCell.GATES + 1L) * shape.units;
+    // Each of the three rows of a step and item is padded, and has the header of an array.
+    long ofStep = 2L * weights.sources() + weights.sums() + shape.units + 3 * 40;
     return items * ofStep * (shape.steps + 2) + 4L * parameters();
   }
 

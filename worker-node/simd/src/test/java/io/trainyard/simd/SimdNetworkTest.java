@@ -74,6 +74,22 @@ class SimdNetworkTest {
     assertThat(moments.array()).containsOnly(0);
   }
 
+  @Test
+  void adamEstimatesTheMeanSquareOfTheWholeBatchFromAPart() {
+    FloatBuffer moments = FloatBuffer.allocate(2);
+    OptimizerStep.Rule quarter = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 4);
+
+    for (int i = 0; i < 6_000; i++) {
+      // The gradient is 1. Its noise is 1 for the whole batch, and so 2 for a quarter of it.
+      float[] gradient = {(float) (1 + 2 * random.nextGaussian())};
+      new ParameterUpdate(
+              FloatBuffer.allocate(1), moments, new OptimizerStep(quarter, 1e-3, i, 0, 0), 1)
+          .accept(0, gradient, 0, 1, true);
+    }
+
+    assertThat(moments.get(1)).isCloseTo(2, within(0.4f));
+  }
+
   private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {
     int count = parameters.limit();
     LearningMemory memory =

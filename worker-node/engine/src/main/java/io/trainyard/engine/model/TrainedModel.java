@@ -122,14 +122,8 @@ public final class TrainedModel {
   }
 
   private void predict(List<float[]> items, float[][] into, int first) {
-    // The network keeps native arrays for each batch size, so only powers of two are used.
-    int slots = Integer.highestOneBit(2 * items.size() - 1);
-    Batch batch = network.newBatch(slots);
+    Batch batch = network.newBatch(items.size());
     items.forEach(batch::add);
-    float[] blank = new float[network.layout().itemShape().size()];
-    while (!batch.isFull()) {
-      batch.add(blank);
-    }
     float[] flat = network.predict(batch);
     int classes = network.layout().target().outputs();
     for (int i = 0; i < items.size(); i++) {

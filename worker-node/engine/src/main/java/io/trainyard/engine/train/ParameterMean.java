@@ -3,8 +3,12 @@ package io.trainyard.engine.train;
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.NetworkState;
 
-/** Averages the parameters of a round's shares in one array, as they arrive. Not thread-safe. */
+/**
+ * Averages the {@link AveragedNumbers} of a round's shares in one array, as they arrive. Not
+ * thread-safe.
+ */
 final class ParameterMean implements HelperWorkers.ParameterSink {
   private final FloatArray sum;
   private final float[] sums = new float[BLOCK];
@@ -12,8 +16,8 @@ final class ParameterMean implements HelperWorkers.ParameterSink {
   private float weight;
   private int added;
 
-  ParameterMean(int parameters) {
-    this.sum = FloatArray.allocate(parameters);
+  ParameterMean(int length) {
+    this.sum = FloatArray.allocate(length);
   }
 
   void start(int shares) {
@@ -35,19 +39,34 @@ final class ParameterMean implements HelperWorkers.ParameterSink {
   /**
    * Ends a share.
    *
-   * @param parameters of this share; only those are read that have not arrived in blocks
+   * @param share only those of its numbers are read that have not arrived in blocks
    */
-  void endShare(FloatArray parameters) {
+  void endShare(NetworkState share) {
+    AveragedNumbers numbers = new AveragedNumbers(share);
     while (added < sum.length()) {
       int length = Math.min(BLOCK, sum.length() - added);
-      parameters.get(added, values, length);
+      numbers.get(added, values, length);
       accept(added, values, length);
     }
     added = 0;
   }
 
-  /** The mean once all shares have ended; not a copy. */
-  FloatArray values() {
-    return sum;
+  /** Replaces the numbers of a network by the mean, once all shares have ended. */
+  void writeTo(NetworkState network) {
+    int parameters = network.parameters().length();
+    copy(0, network.parameters(), parameters);
+    copy(parameters, network.updater(), sum.length() - parameters);
+  }
+
+  private void copy(int from, FloatArray target, int count) {
+    for (int done = 0; done < count; done += BLOCK) {
+      int length = Math.min(BLOCK, count - done);
+      sum.get(from + done, values, length);
+      target.put(done, values, length);
+    }
+  }
+
+  void release() {
+    sum.release();
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.HelperWorkers.RoundTimes;
@@ -29,7 +28,7 @@ public final class RoundLearner implements AutoCloseable {
   private final LongSupplier ticker;
   private @Nullable Buffers buffers;
 
-  /** All that a round needs beside the network: 16 bytes for each parameter. */
+  /** All that a round needs beside the network: 16 to 20 bytes for each parameter. */
   private record Buffers(NetworkState start, ParameterMean mean) {}
 
   /**
@@ -84,7 +83,7 @@ public final class RoundLearner implements AutoCloseable {
   private Buffers copyStart() {
     NetworkState now = network.liveState();
     if (buffers == null) {
-      buffers = new Buffers(network.state(), new ParameterMean(now.parameters().length()));
+      buffers = new Buffers(network.state(), new ParameterMean(new AveragedNumbers(now).length()));
       return buffers;
     }
     NetworkState old = buffers.start();
@@ -101,7 +100,7 @@ public final class RoundLearner implements AutoCloseable {
   public void close() {
     if (buffers != null) {
       buffers.start().release();
-      buffers.mean().values().release();
+      buffers.mean().release();
       buffers = null;
     }
   }
@@ -154,8 +153,7 @@ public final class RoundLearner implements AutoCloseable {
 
     /**
      * Adds the shares from the last to the first, whoever learns them. The first one thus stays in
-     * the network with its moments: averaging those would gain nothing and triple what helpers
-     * send.
+     * the network, with those of its moments that are not averaged.
      *
      * @return false if stopped
      */
@@ -168,7 +166,7 @@ public final class RoundLearner implements AutoCloseable {
         if (!learnHere(share)) {
           return false;
         }
-        mean.endShare(network.liveState().parameters());
+        mean.endShare(network.liveState());
       }
       if (!learnHere(0) || !collect(taken, 2 * sendingNanos + longestShareNanos)) {
         return false;
@@ -178,9 +176,12 @@ public final class RoundLearner implements AutoCloseable {
         return false;
       }
       NetworkState own = network.liveState();
-      mean.endShare(own.parameters());
+      mean.endShare(own);
+      // The round no longer needs its start, so the result is put together there.
+      start.updater().set(own.updater());
+      mean.writeTo(start);
       network.restore(
-          new NetworkState(mean.values(), FloatArray.allocate(0), own.iteration(), own.epoch()));
+          new NetworkState(start.parameters(), start.updater(), own.iteration(), own.epoch()));
       return true;
     }
 
@@ -195,7 +196,7 @@ public final class RoundLearner implements AutoCloseable {
         } else if (isStopped() || !learnHere(share)) {
           return false;
         }
-        mean.endShare(network.liveState().parameters());
+        mean.endShare(network.liveState());
       }
       return true;
     }

@@ -9,7 +9,7 @@ import io.trainyard.engine.model.NetworkLayout;
  */
 final class RoundLength {
   /** Smaller networks are exchanged in milliseconds; their rounds are short for accuracy. */
-  private static final long LARGE_NETWORK = 3_000_000;
+  static final long LARGE_NETWORK = 3_000_000;
 
   /** The exchange is to take about a tenth of a round. */
   private static final double COST_OF_ROUND = 3_300;

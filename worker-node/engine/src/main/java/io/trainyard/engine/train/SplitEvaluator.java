@@ -13,6 +13,9 @@ import java.util.Optional;
 final class SplitEvaluator {
   private static final int BATCH = 256;
 
+  /** 16 MB, which is fewer items if they are large. */
+  private static final int MOST_NUMBERS = 4 << 20;
+
   private final Network network;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
@@ -25,7 +28,8 @@ final class SplitEvaluator {
     this.listener = listener;
     this.stopSignal = stopSignal;
     this.timer = timer;
-    this.batch = network.newBatch(BATCH);
+    int fitting = MOST_NUMBERS / network.layout().itemShape().size();
+    this.batch = network.newBatch(Math.max(1, Math.min(BATCH, fitting)));
   }
 
   /** Returns the result, or empty if the training was stopped. */

@@ -42,4 +42,7 @@ public interface TrainingListener {
    * opportunity to copy the last state, from which another training can continue.
    */
   default void lastStateEnds(RunningTraining training) {}
+
+  /** Called at the start if the network cannot use the fast path. */
+  default void slowLayersUsed() {}
 }

@@ -75,6 +75,9 @@ final class TrainingLoop implements RunningTraining {
             job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
     this.network = Network.initialise(job.layout(), updates.hyperparameters());
     job.resumeFrom().map(TrainingSnapshot::network).ifPresent(this::restore);
+    if (!network.isFast()) {
+      listener.slowLayersUsed();
+    }
     this.schedule =
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());

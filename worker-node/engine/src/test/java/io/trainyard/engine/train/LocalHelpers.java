@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import java.io.IOException;
@@ -25,7 +24,7 @@ final class LocalHelpers implements HelperWorkers {
   }
 
   @SuppressWarnings("ArrayRecordComponent")
-  private record Result(FloatArray parameters, double[] losses) {}
+  private record Result(AveragedNumbers parameters, double[] losses) {}
 
   private final TrainingJob job;
   private final IntUnaryOperator sharesOfRound;
@@ -75,7 +74,7 @@ final class LocalHelpers implements HelperWorkers {
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
       double[] losses = learner.learn(round, share, () -> false).orElseThrow();
       learnedShares++;
-      return new Result(network.copyParameters(), losses);
+      return new Result(new AveragedNumbers(network.state()), losses);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

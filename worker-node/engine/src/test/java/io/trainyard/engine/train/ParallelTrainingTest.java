@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -61,6 +62,24 @@ class ParallelTrainingTest {
     String hash = hash(train(job, helpers(job, 2, Behaviour.ANSWERS)));
 
     assertThat(hash).isEqualTo(hash(train(job, helpers(job, 2, Behaviour.TAKES_NOTHING))));
+  }
+
+  /** With one iteration in each round, this holds only if the helpers' momentum counts, too. */
+  @Test
+  void sgdLearnsTheSameNetworkOnAnyNumberOfWorkers() throws IOException {
+    Hyperparameters settings =
+        new Hyperparameters(6, 64, 0.01, 5, Map.of("optimizer", "sgd", "units", List.of(9)));
+    NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(28, 28), 10, settings);
+    TrainingJob job = TrainingJob.of(layout, settings, digits(64, 1), held, held);
+
+    float[] alone =
+        ((TrainingOutcome.Finished) train(job, HelperWorkers.NONE)).network().parameters();
+    float[] together =
+        ((TrainingOutcome.Finished) train(job, helpers(job, 4, Behaviour.ANSWERS)))
+            .network()
+            .parameters();
+
+    assertThat(together).containsExactly(alone, within(1e-5f));
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ public record ExchangeKeys(String runId, int attempt) {
     return new StoredArray(prefix() + round + ":moments:", length);
   }
 
-  /** The parameters that a helper has learned. */
+  /** What a helper has learned. */
   StoredArray result(long round, int share, int length) {
     return new StoredArray(prefix() + round + ":result:" + share + ":", length);
   }

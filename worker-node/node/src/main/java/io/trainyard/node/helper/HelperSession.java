@@ -4,6 +4,7 @@ import io.lettuce.core.RedisException;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.AveragedNumbers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -162,14 +163,15 @@ public final class HelperSession implements Runnable {
   private void storeResult(HelperMessage.Learn job, NetworkState learned) {
     int parameters = learned.parameters().length();
     int moments = learned.updater().length();
-    if ((long) parameters * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
+    AveragedNumbers result = new AveragedNumbers(learned);
+    if ((long) result.length() * job.round().shares() + moments > StoredArray.MOST_FLOATS) {
       // Redis has no room for both. A helper that has not read the start by now is late anyway.
       StoredArray.delete(
           exchange,
           Stream.of(
               keys.parameters(job.number(), parameters), keys.moments(job.number(), moments)));
     }
-    keys.result(job.number(), job.share(), parameters).store(exchange, learned.parameters());
+    keys.result(job.number(), job.share(), result.length()).store(exchange, result::get);
   }
 
   private void send(HelperMessage message) {

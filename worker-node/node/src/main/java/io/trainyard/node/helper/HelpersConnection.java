@@ -3,6 +3,7 @@ package io.trainyard.node.helper;
 import io.lettuce.core.RedisException;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.AveragedNumbers;
 import io.trainyard.engine.train.HelperWorkers.ParameterSink;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class HelpersConnection {
   private final ExchangeKeys keys;
   private final LongSupplier nanoTime;
   private final List<StoredArray> stored = new ArrayList<>();
-  private int parameters;
+  private int resultLength;
   private long retryAt;
   private int failures;
 
@@ -43,23 +44,23 @@ final class HelpersConnection {
    */
   void publish(long round, NetworkState network, int results) {
     deleteArrays();
-    parameters = network.parameters().length();
-    store(keys.parameters(round, parameters), network.parameters());
+    resultLength = new AveragedNumbers(network).length();
+    store(keys.parameters(round, network.parameters().length()), network.parameters());
     store(keys.moments(round, network.updater().length()), network.updater());
     for (int share = 1; share <= results; share++) {
-      stored.add(keys.result(round, share, parameters));
+      stored.add(keys.result(round, share, resultLength));
     }
   }
 
   private void store(StoredArray array, FloatArray values) {
     stored.add(array);
-    unlessRedisFails(() -> array.store(exchange, values));
+    unlessRedisFails(() -> array.store(exchange, values::get));
   }
 
   /** Passes on the parameters that a helper has stored; returns whether they were complete. */
   boolean fetchResult(long round, int share, ParameterSink into) {
     try {
-      return !isPaused() && keys.result(round, share, parameters).fetch(exchange, into);
+      return !isPaused() && keys.result(round, share, resultLength).fetch(exchange, into);
     } catch (RedisException e) {
       pause(e);
       return false;
@@ -68,7 +69,7 @@ final class HelpersConnection {
 
   /** A late result would take the room of the next rounds until it expires. */
   void discardResult(long round, int share) {
-    stored.add(keys.result(round, share, parameters));
+    stored.add(keys.result(round, share, resultLength));
   }
 
   void send(String worker, HelperMessage message) {

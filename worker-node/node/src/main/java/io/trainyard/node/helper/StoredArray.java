@@ -2,7 +2,6 @@ package io.trainyard.node.helper;
 
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
-import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.HelperWorkers.ParameterSink;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,7 +29,13 @@ record StoredArray(String prefix, int length) {
     return IntStream.range(0, pieces()).mapToObj(this::key);
   }
 
-  void store(WorkerExchange exchange, FloatArray values) {
+  /** Copies floats from a position on to the start of an array. */
+  @FunctionalInterface
+  interface Source {
+    void get(int from, float[] into, int length);
+  }
+
+  void store(WorkerExchange exchange, Source values) {
     float[] block = new float[BLOCK];
     for (int piece = 0; piece < pieces(); piece++) {
       byte[] bytes = new byte[bytesOf(piece)];

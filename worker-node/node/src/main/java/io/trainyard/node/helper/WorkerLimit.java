@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.engine.train.AveragedNumbers;
 import io.trainyard.engine.train.TrainingJob;
 import org.jspecify.annotations.Nullable;
 
@@ -18,21 +19,37 @@ public record WorkerLimit(int most, boolean fixed) {
   private static final int FEWEST_ITERATIONS = 100;
 
   /**
+   * Parameters times learned items: a table with less work takes only seconds. Its loss is then
+   * still falling, and falls more slowly with several workers, whose networks drift apart within a
+   * round.
+   */
+  private static final double LEAST_WORK_OF_TABLE = 1e11;
+
+  /**
    * Returns the limit for a training.
    *
    * @param wanted the submitted number of workers; null for all free ones
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.
-    long room = 1 + StoredArray.MOST_FLOATS / job.layout().parameters();
+    long room = 1 + StoredArray.MOST_FLOATS / AveragedNumbers.most(job.layout().parameters());
     int batchSize = job.hyperparameters().batchSize();
     if (wanted != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
       long largest = Math.min(batchSize, job.training().items());
       return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
     }
-    return job.iterationsPerEpoch() < FEWEST_ITERATIONS
+    return isShort(job)
         ? ONE
         : new WorkerLimit((int) Math.min(room, Math.max(1, batchSize / FEWEST_ITEMS)), false);
+  }
+
+  private static boolean isShort(TrainingJob job) {
+    double work =
+        (double) job.layout().parameters()
+            * job.training().items()
+            * job.hyperparameters().epochs();
+    return job.iterationsPerEpoch() < FEWEST_ITERATIONS
+        || (job.layout().itemShape().rank() == 1 && work < LEAST_WORK_OF_TABLE);
   }
 }

@@ -100,6 +100,12 @@ final class EngineTrainingListener implements TrainingListener {
   }
 
   @Override
+  public void slowLayersUsed() {
+    reporter.warn(
+        "this network trains with DL4J's slower layers: it is too large for the fast ones, or this JVM has no fast vectors");
+  }
+
+  @Override
   public void stoppedEarly(EarlyStopReport stop) {
     reporter.stoppedEarly(stop);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.AveragedNumbers;
 import io.trainyard.engine.train.Round;
 import java.time.Duration;
 import java.util.Collections;
@@ -82,7 +83,8 @@ class RemoteHelpersTest {
     RemoteHelpers helpers = ready(2);
     helpers.start(round(2), NETWORK);
     double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
-    KEYS.result(1, 1, 2).store(exchange, NETWORK.parameters());
+    AveragedNumbers result = new AveragedNumbers(NETWORK);
+    KEYS.result(1, 1, result.length()).store(exchange, result::get);
     tell(new HelperMessage.Learned("worker-2", 1, 1, losses));
 
     assertThat(
@@ -137,7 +139,7 @@ class RemoteHelpersTest {
 
   /** The first parameter of a share's result. */
   private static Optional<Float> parameter(RemoteHelpers helpers, int share) {
-    FloatArray result = FloatArray.allocate(2);
+    FloatArray result = FloatArray.allocate(3);
     return helpers
         .awaitResult(share, PATIENCE, () -> false, result::put)
         .map(losses -> result.toArray()[0]);
@@ -148,7 +150,10 @@ class RemoteHelpersTest {
   }
 
   private void answer(long round, int share, float parameter) {
-    KEYS.result(round, share, 2).store(exchange, FloatArray.of(new float[] {parameter, 0}));
+    AveragedNumbers result =
+        new AveragedNumbers(
+            new NetworkState(FloatArray.of(new float[] {parameter, 0}), NETWORK.updater(), 0, 0));
+    KEYS.result(round, share, result.length()).store(exchange, result::get);
     tell(new HelperMessage.Learned("worker-2", round, share, new double[10]));
   }
 }

@@ -30,8 +30,13 @@ class WorkerLimitTest {
   @Test
   void smallDatasetsAndBatchesUseOneWorker() {
     assertThat(WorkerLimit.of(null, job(40, 8)).most()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000, 16)).most()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000, 128)).most()).isEqualTo(8);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 16)).most()).isEqualTo(1);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).most()).isEqualTo(8);
+  }
+
+  @Test
+  void aTableThatTakesOnlySecondsUsesOneWorker() {
+    assertThat(WorkerLimit.of(null, job(48_000, 128)).most()).isEqualTo(1);
   }
 
   @Test
