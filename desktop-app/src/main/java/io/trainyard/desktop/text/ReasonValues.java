@@ -39,6 +39,9 @@ record ReasonValues(Translations texts) {
     } else if (!values.isEmpty() && WITH_NOTE.contains(reason.code())) {
       int last = values.size() - 1;
       values.set(last, new ImportNoteTexts(texts).ofFault(values.get(last).toString()));
+    } else if (values.size() == 2 && reason.code().equals(ReasonCode.DIVERGED.name())) {
+      // No network was kept; the text needs a number to choose its remedy.
+      values.add(0);
     }
     return values.toArray();
   }

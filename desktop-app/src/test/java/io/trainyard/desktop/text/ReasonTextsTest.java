@@ -71,6 +71,17 @@ class ReasonTextsTest {
   }
 
   @Test
+  void promisesTheBestNetworkOfADivergedRunOnlyIfItWasKept() {
+    RunView nothing = cancelled(CodedReason.of(ReasonCode.DIVERGED, "NaN", 130));
+    RunView kept = cancelled(CodedReason.of(ReasonCode.DIVERGED, "NaN", 130, 100));
+
+    assertThat(ReasonTexts.of(ENGLISH, nothing)).endsWith("high. Clone the run with a lower one.");
+    assertThat(ReasonTexts.of(GERMAN, nothing)).endsWith("den Lauf mit einer kleineren.");
+    assertThat(ReasonTexts.of(ENGLISH, kept)).contains("of iteration 100, is kept. Continue");
+    assertThat(ReasonTexts.of(GERMAN, kept)).contains("Netz aus Iteration 100");
+  }
+
+  @Test
   void keepsTheSentenceOfANewerNode() {
     CodedReason unknown = new CodedReason("FROM_THE_FUTURE", List.of());
 

@@ -48,7 +48,10 @@ public enum ReasonCode {
   SEARCH_TIME_USED_UP,
   SUCCEEDED,
 
-  /** The run has failed, because its loss is no longer a number (NaN or Infinity, iteration). */
+  /**
+   * The run has failed, because its loss is NaN, infinite or has exploded (loss, iteration and,
+   * only if its best network was kept, the iteration of that).
+   */
   DIVERGED,
   /** The run has failed, because it needs more memory than the worker may use. */
   OUT_OF_MEMORY,

@@ -1,5 +1,7 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.targets.EvaluationResult;
+
 /**
  * Tells a loss that has exploded from one with a spike. An exploded loss stays finite, because that
  * of an item is clipped at about 23. It counts high batches against the others instead of averaging
@@ -15,7 +17,7 @@ final class ExplosionDetector {
   private static final double FORGOTTEN = 0.9;
 
   /** Adam's first steps on large pictures make a spike of about ten iterations. */
-  private static final int SPIKE = 10;
+  static final int SPIKE = 10;
 
   private static final int EXPLOSION = 30;
 
@@ -25,11 +27,16 @@ final class ExplosionDetector {
   private int highBatches;
 
   /**
+   * Estimates what it knew before a resume from the mean losses.
+   *
    * @param lastLoss the mean of the last finished epoch; 0 if there is none
    */
-  ExplosionDetector(double guessing, double lastLoss) {
+  ExplosionDetector(double guessing, double lastLoss, EpochProgress epoch) {
     this.guessing = guessing;
-    this.recentMean = lastLoss > 0 ? lastLoss : guessing;
+    double before = lastLoss > 0 ? lastLoss : guessing;
+    double weight = Math.pow(1 - 1.0 / EXPLOSION, (double) epoch.iterations());
+    this.learned = before < LEARNED * guessing;
+    this.recentMean = weight * before + (1 - weight) * epoch.meanLoss();
   }
 
   void add(double lossOfBatch) {
@@ -42,6 +49,14 @@ final class ExplosionDetector {
 
   boolean isFarAboveGuessing(double loss) {
     return loss > guessing + ABOVE_GUESSING;
+  }
+
+  /**
+   * Whether a validation or test shows an explosion. With calm batches, a high loss comes from
+   * overfitting or different data; a single high batch may be a small one at the end of an epoch.
+   */
+  boolean isConfirmedBy(EvaluationResult result) {
+    return result.hasDiverged() || (highBatches > 1 && isFarAboveGuessing(result.loss()));
   }
 
   /** A moving average, with two decimals. */

@@ -5,6 +5,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,15 @@ final class FallbackNetwork implements AutoCloseable {
   /** A copy takes less time than one iteration. */
   private static final int ITERATIONS_BETWEEN_COPIES = 200;
 
+  /** 16 MB, which stay in the heap. A larger network needs its memory for learning. */
+  private static final int MOST_MOMENTS = 4_000_000;
+
   private final LearningNetwork network;
   private final ExplosionDetector explosion;
   private @Nullable FloatArray parameters;
+  private @Nullable FloatArray moments;
   private boolean borrowed;
+  private boolean batchSeen;
   private @Nullable Score score;
   private long iteration;
   private long lastOffer;
@@ -27,6 +33,14 @@ final class FallbackNetwork implements AutoCloseable {
   FallbackNetwork(LearningNetwork network, ExplosionDetector explosion) {
     this.network = network;
     this.explosion = explosion;
+  }
+
+  /** The loss of the first batch is the only evidence for resumed parameters without a score. */
+  void batchDone(double loss) {
+    if (!batchSeen && score == null && !(Double.isFinite(loss) && explosion.isCalm())) {
+      close();
+    }
+    batchSeen = true;
   }
 
   void roundDone(long now) {
@@ -38,17 +52,26 @@ final class FallbackNetwork implements AutoCloseable {
   /** Copies the network if it is better than the kept one. */
   void offer(long now, Optional<EvaluationResult> validation) {
     lastOffer = now;
-    FloatArray live = network.liveState().parameters();
-    if (now > 0 && isBetter(validation) && live.isFinite()) {
+    NetworkState live = network.liveState();
+    if (now > 0 && isBetter(validation) && live.parameters().isFinite()) {
       close();
-      keep(now, validation.map(EvaluationResult::score).orElse(null), live.copy(), false);
+      keep(
+          now,
+          validation.map(EvaluationResult::score).orElse(null),
+          live.parameters().copy(),
+          false);
+      moments = hasRoomForMoments() && live.updater().isFinite() ? live.updater().copy() : null;
     }
+  }
+
+  boolean hasRoomForMoments() {
+    return network.liveState().updater().length() <= MOST_MOMENTS;
   }
 
   /** Uses the copy of a training that keeps its best network anyway, which saves memory. */
   void borrow(long after, BestEpoch best, FloatArray copy) {
     if (!explosion.isFarAboveGuessing(best.loss())
-        && (score == null || !score.isBetterThan(best.score()))) {
+        && (score == null || best.score().isBetterThan(score))) {
       close();
       keep(after, best.score(), copy, true);
     }
@@ -70,17 +93,22 @@ final class FallbackNetwork implements AutoCloseable {
   }
 
   /**
-   * A copy with the counts of the diverged training, so that it becomes the newest checkpoint. The
-   * optimizer starts again, because its moments belong to the diverged network.
+   * A copy that counts one iteration more than the diverged training, so that it becomes the newest
+   * checkpoint. Moments that were not kept are zero; Adam's first steps are then up to 6.6 times
+   * the rate, because it corrects for empty moments only at low iteration counts.
    */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(TrainingProgress end) {
+  Optional<TrainingOutcome.KeptNetwork> asStateAfter(
+      int epochs, long at, double loss, List<AppliedSteering> applied) {
     if (parameters == null) {
       return Optional.empty();
     }
-    FloatArray moments = FloatArray.zeros(network.liveState().updater().length());
+    TrainingProgress.Divergence cause =
+        new TrainingProgress.Divergence(at, Double.toString(loss), iteration);
+    TrainingProgress end = TrainingProgress.atEndOfEpoch(epochs, at + 1, applied, cause);
+    FloatArray updater =
+        moments == null ? FloatArray.zeros(network.liveState().updater().length()) : moments.copy();
     NetworkState state =
-        new NetworkState(
-            parameters.copy(), moments, Math.toIntExact(end.iteration()), end.epochsDone());
+        new NetworkState(parameters.copy(), updater, Math.toIntExact(at + 1), epochs);
     return Optional.of(
         new TrainingOutcome.KeptNetwork(new TrainingSnapshot(state, end), iteration));
   }
@@ -91,5 +119,6 @@ final class FallbackNetwork implements AutoCloseable {
       parameters.release();
     }
     parameters = null;
+    moments = null;
   }
 }

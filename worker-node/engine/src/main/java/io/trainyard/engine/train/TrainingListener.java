@@ -15,8 +15,8 @@ public interface TrainingListener {
   default void stepDone(TrainingPhase phase) {}
 
   /**
-   * Called after every iteration and again after each epoch. The state can be copied during this
-   * call.
+   * Called after every iteration unless the loss may be exploding, and again after each epoch. The
+   * state can be copied during this call.
    *
    * @param epochEnded whether an epoch has just ended; {@link #epochDone} was called before
    */

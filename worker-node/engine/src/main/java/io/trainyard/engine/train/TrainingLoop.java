@@ -94,7 +94,8 @@ final class TrainingLoop implements RunningTraining {
     this.validation = from.validation();
     this.validations = new ValidationHistory(job);
     this.workers = new WorkerCounts(helpers, from.workers());
-    this.explosion = new ExplosionDetector(job.layout().target().guessingLoss(), lastLoss);
+    this.explosion =
+        new ExplosionDetector(job.layout().target().guessingLoss(), lastLoss, epochProgress);
     this.fallback = new FallbackNetwork(network, explosion);
   }
 
@@ -116,7 +117,8 @@ final class TrainingLoop implements RunningTraining {
         validations.best(),
         updates.applied(),
         workers.changes(),
-        validations.lastImprovement());
+        validations.lastImprovement(),
+        null);
   }
 
   @Override
@@ -139,7 +141,9 @@ final class TrainingLoop implements RunningTraining {
     boolean inUse = false;
     try (fallback) {
       updateFallback(epochProgress.iterations() == 0 ? validation : Optional.empty());
-      TrainingOutcome outcome = runEpochs();
+      Optional<TrainingOutcome> ended =
+          job.resumeFrom().map(TrainingSnapshot::progress).flatMap(this::divergedBefore);
+      TrainingOutcome outcome = ended.isPresent() ? ended.get() : runEpochs();
       inUse = !(outcome instanceof TrainingOutcome.Diverged);
       return outcome;
     } finally {
@@ -147,6 +151,20 @@ final class TrainingLoop implements RunningTraining {
         network.release();
       }
     }
+  }
+
+  /** The worker can die after it has stored the kept network, and before the run has failed. */
+  private Optional<TrainingOutcome> divergedBefore(TrainingProgress from) {
+    return Optional.ofNullable(from.divergence())
+        .map(
+            cause ->
+                new TrainingOutcome.Diverged(
+                    cause.iteration(),
+                    Double.parseDouble(cause.loss()),
+                    hyperparameters().learningRate(),
+                    Optional.of(
+                        new TrainingOutcome.KeptNetwork(
+                            new TrainingSnapshot(network.state(), from), cause.keptIteration()))));
   }
 
   private TrainingOutcome runEpochs() throws IOException {
@@ -187,7 +205,7 @@ final class TrainingLoop implements RunningTraining {
     if (test.isEmpty()) {
       return new TrainingOutcome.Stopped(this);
     }
-    if (test.get().hasDiverged()) {
+    if (explosion.isConfirmedBy(test.get())) {
       return diverged(iteration, test.get().loss());
     }
     return new TrainingOutcome.Finished(
@@ -206,18 +224,23 @@ final class TrainingLoop implements RunningTraining {
 
   private TrainingOutcome diverged(long at, double loss) {
     int begun = Math.min(epochsDone + 1, hyperparameters().epochs());
-    TrainingProgress end = TrainingProgress.atEndOfEpoch(begun, at, updates.applied());
     return new TrainingOutcome.Diverged(
-        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(end));
+        at,
+        loss,
+        hyperparameters().learningRate(),
+        fallback.asStateAfter(begun, at, loss, updates.applied()));
   }
 
   private void updateFallback(Optional<EvaluationResult> result) {
     FloatArray best = validations.bestParameters();
+    if (best == null || fallback.hasRoomForMoments()) {
+      fallback.offer(iteration, result);
+    }
     if (best != null) {
       BestEpoch epoch = validations.best().orElseThrow();
-      fallback.borrow(epoch.epoch() * job.iterationsPerEpoch(), epoch, best);
+      long since = (epochsDone - epoch.epoch()) * job.iterationsPerEpoch();
+      fallback.borrow(iteration - epochProgress.iterations() - since, epoch, best);
     }
-    fallback.offer(iteration, result);
   }
 
   private boolean hasNextEpoch() {
@@ -254,7 +277,10 @@ final class TrainingLoop implements RunningTraining {
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
-      if (result.get().hasDiverged()) {
+      // An epoch of a tiny dataset can end within the spike of the first steps.
+      if (iteration > ExplosionDetector.SPIKE
+          ? explosion.isConfirmedBy(result.get())
+          : result.get().hasDiverged()) {
         return Optional.of(diverged(iteration, result.get().loss()));
       }
     }
@@ -319,6 +345,8 @@ final class TrainingLoop implements RunningTraining {
     curve.roundEnded(learned.get(), epochWatch.seconds());
     for (int i = 0; i < learned.get().size(); i++) {
       LearnedBatch batch = learned.get().get(i);
+      explosion.add(batch.loss());
+      fallback.batchDone(batch.loss());
       if (!Double.isFinite(batch.loss())) {
         return Optional.of(diverged(iteration + 1, batch.loss()));
       }
@@ -328,7 +356,9 @@ final class TrainingLoop implements RunningTraining {
       }
     }
     fallback.roundDone(iteration);
-    listener.checkpointPossible(this, false);
+    if (explosion.isCalm()) {
+      listener.checkpointPossible(this, false);
+    }
     return Optional.empty();
   }
 
@@ -377,7 +407,6 @@ final class TrainingLoop implements RunningTraining {
     epochProgress = epochProgress.plusBatch(batch.items(), batch.loss());
     trainingScore = score;
     curve.add(batch);
-    explosion.add(batch.loss());
     listener.stepDone(TrainingPhase.TRAIN);
     if (curve.isDue(epochProgress.iterations(), totalIterations())) {
       reportPoint();

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers each change of the number of workers; empty if it was always one
  * @param lastImprovement the epoch in which the validation score last improved; null unless the
  *     training can stop early
+ * @param divergence null unless the training has diverged, and this is the network that it kept
  */
 public record TrainingProgress(
     int epochsDone,
@@ -38,8 +39,21 @@ public record TrainingProgress(
     Optional<BestEpoch> best,
     List<AppliedSteering> applied,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkerCountChange> workers,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer lastImprovement) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer lastImprovement,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Divergence divergence) {
   static final TrainingProgress NONE = atEndOfEpoch(0, 0);
+
+  /**
+   * How a training has diverged, so that it ends in the same way if it is resumed.
+   *
+   * @param loss as text, because JSON has no NaN
+   * @param keptIteration after which the network had the kept parameters
+   */
+  public record Divergence(long iteration, String loss, long keptIteration) {
+    public Divergence {
+      loss = Double.valueOf(loss).toString();
+    }
+  }
 
   public TrainingProgress {
     applied = List.copyOf(applied);
@@ -74,11 +88,14 @@ public record TrainingProgress(
 
   /** For a network from another training, of which only the counts are known. */
   static TrainingProgress atEndOfEpoch(int epochsDone, long iteration) {
-    return atEndOfEpoch(epochsDone, iteration, List.of());
+    return atEndOfEpoch(epochsDone, iteration, List.of(), null);
   }
 
   static TrainingProgress atEndOfEpoch(
-      int epochsDone, long iteration, List<AppliedSteering> applied) {
+      int epochsDone,
+      long iteration,
+      List<AppliedSteering> applied,
+      @Nullable Divergence divergence) {
     return new TrainingProgress(
         epochsDone,
         iteration,
@@ -90,7 +107,8 @@ public record TrainingProgress(
         Optional.empty(),
         applied,
         List.of(),
-        null);
+        null,
+        divergence);
   }
 
   /** The same progress for a training that starts from it with its own hyperparameters. */
@@ -106,6 +124,7 @@ public record TrainingProgress(
         best,
         List.of(),
         workers,
+        null,
         null);
   }
 

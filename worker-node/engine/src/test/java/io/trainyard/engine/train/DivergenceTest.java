@@ -1,20 +1,26 @@
 package io.trainyard.engine.train;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.NetworkState;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An epoch has 100 iterations. */
 class DivergenceTest implements TrainingListener {
-  private final Map<Long, FloatArray> parametersAfter = new HashMap<>();
+  private final Map<Long, NetworkState> stateAfter = new HashMap<>();
+  private long lastCheckpoint;
+  private int steps;
 
   @ParameterizedTest
   @CsvSource({"1, last", "2, last", "1, best"})
@@ -28,8 +34,9 @@ class DivergenceTest implements TrainingListener {
     assertThat(diverged.learningRate()).isEqualTo(10);
     TrainingOutcome.KeptNetwork kept = diverged.kept().orElseThrow();
     assertThat(kept.iteration()).isIn(100L, 200L);
-    assertThat(kept.state().network().parameters())
-        .isEqualTo(parametersAfter.get(kept.iteration()));
+    NetworkState best = Objects.requireNonNull(stateAfter.get(kept.iteration()));
+    assertThat(kept.state().network().parameters()).isEqualTo(best.parameters());
+    assertThat(kept.state().network().updater()).isEqualTo(best.updater());
   }
 
   @Test
@@ -55,8 +62,76 @@ class DivergenceTest implements TrainingListener {
 
   @Test
   void aHighRateWithClassWeightsIsNoDivergence() throws IOException {
-    assertThat(train(job(3, 0.05, Map.of("classWeights", "balanced")), 1))
+    Hyperparameters settings = job(3, 0.05, Map.of("classWeights", "balanced")).hyperparameters();
+
+    assertThat(train(SmallJobs.unbalanced(3_200, settings), 1))
         .isInstanceOf(TrainingOutcome.Finished.class);
+  }
+
+  @Test
+  void aTrainingThatResumesFromItsKeptNetworkDivergesAgain() throws IOException {
+    TrainingJob job = steered(job(1, 0.01, Map.of()), 51);
+    TrainingOutcome.Diverged first = diverged(job);
+    TrainingSnapshot kept = first.kept().orElseThrow().state();
+    TrainingProgress read = Json.readStrict(Json.bytes(kept.progress()), TrainingProgress.class);
+
+    assertThat(diverged(job.resumingFrom(new TrainingSnapshot(kept.network(), read), List.of())))
+        .isEqualTo(first);
+    assertThat(new String(Json.bytes(TrainingProgress.NONE), UTF_8)).doesNotContain("divergence");
+  }
+
+  @Test
+  void anExplosionInTheLastIterationsIsFoundAndItsKeptNetworkIsTheNewest() throws IOException {
+    TrainingOutcome.Diverged diverged = diverged(steered(job(2, 0.01, Map.of()), 192));
+
+    assertThat(diverged.iteration()).isEqualTo(200);
+    assertThat(diverged.kept().orElseThrow().state().progress().iteration()).isEqualTo(201);
+    assertThat(lastCheckpoint).isLessThan(195);
+  }
+
+  @Test
+  void aSmallDatasetDivergesWithinAnEpoch() throws IOException {
+    Hyperparameters settings = job(5, 0.01, Map.of()).hyperparameters();
+
+    assertThat(diverged(steered(SmallJobs.of(640, settings), 41)).iteration()).isEqualTo(60);
+  }
+
+  @Test
+  void aHighTestLossWithCalmBatchesIsNoDivergence() throws IOException {
+    TrainingOutcome outcome =
+        train(SmallJobs.shifted(3_200, job(3, 0.01, Map.of()).hyperparameters()), 1);
+
+    assertThat(((TrainingOutcome.Finished) outcome).test().loss()).isGreaterThan(Math.log(3) + 4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 50", "70,"})
+  void resumedParametersAreKeptOnlyIfTheyHaveNotExploded(int pause, @Nullable Long kept)
+      throws IOException {
+    TrainingJob job = steered(job(2, 0.01, Map.of()), 51);
+    TrainingOutcome.Stopped stopped =
+        (TrainingOutcome.Stopped)
+            new Trainer(System::nanoTime).train(job, this, () -> steps >= pause);
+
+    TrainingOutcome.Diverged diverged =
+        diverged(job.resumingFrom(stopped.training().copyState(), job.recordedSteering()));
+
+    assertThat(diverged.kept().map(TrainingOutcome.KeptNetwork::iteration).orElse(null))
+        .isEqualTo(kept);
+  }
+
+  @Test
+  void aDetectorThatResumesInTheFirstEpochKnowsThatTheNetworkHasLearned() {
+    ExplosionDetector detector =
+        new ExplosionDetector(Math.log(10), 0, new EpochProgress(200, 200, 200 * 0.3, 1));
+
+    detector.add(Math.log(10));
+
+    assertThat(detector.isCalm()).isFalse();
+  }
+
+  private TrainingOutcome.Diverged diverged(TrainingJob job) throws IOException {
+    return (TrainingOutcome.Diverged) train(job, 1);
   }
 
   private static TrainingJob job(int epochs, double rate, Map<String, Object> more) {
@@ -80,9 +155,15 @@ class DivergenceTest implements TrainingListener {
   }
 
   @Override
+  public void stepDone(TrainingPhase phase) {
+    steps++;
+  }
+
+  @Override
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
+    lastCheckpoint = training.progress().iteration();
     if (epochEnded) {
-      parametersAfter.put(training.progress().iteration(), training.network().copyParameters());
+      stateAfter.put(training.progress().iteration(), training.network().state());
     }
   }
 }

@@ -34,7 +34,7 @@ class ExplosionDetectorTest {
 
   /** The iteration after which the loss counts as exploded; 0 if it never does. */
   private static int alarm(int classes, IntToDoubleFunction loss) {
-    ExplosionDetector detector = new ExplosionDetector(Math.log(classes), 0);
+    ExplosionDetector detector = new ExplosionDetector(Math.log(classes), 0, EpochProgress.NONE);
     for (int i = 1; i <= 2_000; i++) {
       detector.add(loss.applyAsDouble(i));
       if (detector.hasExploded(false)) {

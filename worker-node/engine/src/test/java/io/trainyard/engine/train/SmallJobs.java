@@ -9,6 +9,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 
 /** Trainings of an MLP on 12 random bytes, whose class is the size of the first one. */
 final class SmallJobs {
@@ -22,18 +23,37 @@ final class SmallJobs {
     return TrainingJob.of(layout, settings, items(items, 1), items(200, 2), items(200, 2));
   }
 
+  /** About one item in a hundred has the second of two classes. */
+  static TrainingJob unbalanced(int items, Hyperparameters settings) {
+    NetworkLayout layout = NetworkLayout.of(ModelType.MLP, SHAPE, 2, settings);
+    InMemorySplitData data = items(items, 1, 2, first -> first < 253 ? 0 : 1);
+    return TrainingJob.of(layout, settings, data, data, data);
+  }
+
+  /** Every class of the validation and test items is wrong. */
+  static TrainingJob shifted(int items, Hyperparameters settings) {
+    TrainingJob job = of(items, settings);
+    InMemorySplitData wrong = items(200, 2, CLASSES, first -> first < 128 ? 2 : 0);
+    return TrainingJob.of(job.layout(), settings, job.training(), wrong, wrong);
+  }
+
   static HelperWorkers absentHelpers(TrainingJob job, int workers) {
     return new LocalHelpers(job, round -> workers, List.of(LocalHelpers.Behaviour.TAKES_NOTHING));
   }
 
   private static InMemorySplitData items(int count, long seed) {
+    return items(count, seed, CLASSES, first -> first * CLASSES / 256);
+  }
+
+  private static InMemorySplitData items(
+      int count, long seed, int classes, IntUnaryOperator classOf) {
     Random random = new Random(seed);
     byte[] item = new byte[12];
     ByteBuffer raw = ByteBuffer.allocate(count * (Short.BYTES + item.length));
     for (int i = 0; i < count; i++) {
       random.nextBytes(item);
-      raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
+      raw.putShort((short) classOf.applyAsInt(item[0] & 0xFF)).put(item);
     }
-    return new InMemorySplitData(List.of(new ChunkCodec(SHAPE, CLASSES).unpack(raw.array())));
+    return new InMemorySplitData(List.of(new ChunkCodec(SHAPE, classes).unpack(raw.array())));
   }
 }

@@ -3,6 +3,9 @@ package io.trainyard.node.run;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +16,18 @@ public final class FailureReason {
 
   private FailureReason() {}
 
-  /** The loss has become NaN or infinite, or has exploded. */
-  public static RunError diverged(double loss, long iteration, String remedy) {
+  /**
+   * The loss has become NaN or infinite, or has exploded; {@code kept} is the iteration of the
+   * stored best network.
+   */
+  public static RunError diverged(double loss, long iteration, Optional<Long> kept, String remedy) {
+    List<Object> values = new ArrayList<>(List.of(Double.toString(loss), iteration));
+    kept.ifPresent(values::add);
     return new RunError(
         EndReasons.DIVERGED,
         "The loss became " + loss + " at iteration " + iteration + "; " + remedy,
         null,
-        CodedReason.of(ReasonCode.DIVERGED, Double.toString(loss), iteration));
+        new CodedReason(ReasonCode.DIVERGED.name(), values));
   }
 
   /** Too many attempts in a row have failed. */

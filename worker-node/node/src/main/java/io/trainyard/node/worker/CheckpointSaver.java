@@ -114,12 +114,11 @@ final class CheckpointSaver {
   }
 
   /**
-   * Saves any state in the same way.
+   * Saves any state in the same way, unless a checkpoint of its iteration exists.
    *
    * @param state gives a copy, which is released afterwards
-   * @return false if a checkpoint of this iteration exists already
    */
-  boolean saveNow(
+  void saveNow(
       TrainingProgress progress, Supplier<TrainingSnapshot> state, TrainingControl control) {
     control.retryUntilImmediateStop(
         () -> {
@@ -127,7 +126,7 @@ final class CheckpointSaver {
           return null;
         });
     if (progress.iteration() <= newestIteration) {
-      return false;
+      return;
     }
     long start = System.nanoTime();
     boolean epochEnded = progress.epoch().iterations() == 0;
@@ -138,7 +137,6 @@ final class CheckpointSaver {
             store(copy, epochEnded, start);
             return null;
           });
-      return true;
     } finally {
       copy.network().release();
     }

@@ -34,7 +34,7 @@ final class DivergenceAdvice {
                 + attempt.runId()
                 + " --set learning-rate="
                 + safer;
-    return FailureReason.diverged(diverged.loss(), diverged.iteration(), cause + remedy);
+    return FailureReason.diverged(diverged.loss(), diverged.iteration(), stored, cause + remedy);
   }
 
   private static String text(double rate) {

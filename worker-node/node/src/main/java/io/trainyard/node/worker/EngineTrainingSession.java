@@ -324,7 +324,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private boolean store(TrainingOutcome.KeptNetwork kept, CheckpointSaver saver) {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {
-      return saver.saveNow(kept.state().progress(), kept::state, control);
+      saver.saveNow(kept.state().progress(), kept::state, control);
+      return true;
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (RuntimeException e) {

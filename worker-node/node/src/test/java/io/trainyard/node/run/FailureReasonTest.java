@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,10 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailureReasonTest {
   @Test
   void carriesTheLossAndTheIterationOfADivergedRun() {
-    assertThat(FailureReason.diverged(Double.NaN, 1_234, "lower the rate.").codedReason())
+    assertThat(
+            FailureReason.diverged(Double.NaN, 1_234, Optional.empty(), "lower the rate.")
+                .codedReason())
         .isEqualTo(CodedReason.of(ReasonCode.DIVERGED, "NaN", 1_234L));
-    assertThat(FailureReason.diverged(Double.NEGATIVE_INFINITY, 1, "lower the rate.").codedReason())
-        .isEqualTo(CodedReason.of(ReasonCode.DIVERGED, "-Infinity", 1L));
+    assertThat(
+            FailureReason.diverged(Double.NEGATIVE_INFINITY, 9, Optional.of(5L), "lower the rate.")
+                .codedReason())
+        .isEqualTo(CodedReason.of(ReasonCode.DIVERGED, "-Infinity", 9L, 5L));
   }
 
   @ParameterizedTest
