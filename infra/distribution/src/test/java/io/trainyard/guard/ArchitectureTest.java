@@ -106,6 +106,7 @@ class ArchitectureTest {
               "io.trainyard.contract..",
               "java.lang..",
               "java.util..",
+              "java.math..",
               "java.time..",
               "org.pcollections..",
               "org.jspecify..");

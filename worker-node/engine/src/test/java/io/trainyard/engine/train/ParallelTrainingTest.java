@@ -72,12 +72,8 @@ class ParallelTrainingTest {
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(28, 28), 10, settings);
     TrainingJob job = TrainingJob.of(layout, settings, digits(64, 1), held, held);
 
-    float[] alone =
-        ((TrainingOutcome.Finished) train(job, HelperWorkers.NONE)).network().parameters();
-    float[] together =
-        ((TrainingOutcome.Finished) train(job, helpers(job, 4, Behaviour.ANSWERS)))
-            .network()
-            .parameters();
+    float[] alone = train(job, HelperWorkers.NONE).network().parameters();
+    float[] together = train(job, helpers(job, 4, Behaviour.ANSWERS)).network().parameters();
 
     assertThat(together).containsExactly(alone, within(1e-5f));
   }
