@@ -1,7 +1,5 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunError;
@@ -94,20 +92,7 @@ public final class RunViews {
         run.submission().trial(),
         explained.coded(),
         workers(progress, result),
-        workerLimit(run, progress, result));
-  }
-
-  /** After the end, the number of parameters tells which of the two reasons it was. */
-  private static @Nullable CodedReason workerLimit(
-      Run run, @Nullable RunProgress progress, @Nullable RunResult result) {
-    Integer requested = run.spec().workers();
-    Integer count = workers(progress, result);
-    if (result == null || requested == null || requested == 1 || count == null || count > 1) {
-      return progress == null ? null : progress.workerLimit();
-    }
-    return result.parameters() > RunWorkers.MOST_PARAMETERS
-        ? CodedReason.of(ReasonCode.ONE_WORKER_LARGE_NETWORK, RunWorkers.MOST_PARAMETERS)
-        : CodedReason.of(ReasonCode.ONE_WORKER_STREAMED);
+        progress == null ? null : progress.workerLimit());
   }
 
   private static @Nullable Integer workers(

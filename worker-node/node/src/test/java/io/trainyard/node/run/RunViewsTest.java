@@ -40,7 +40,7 @@ class RunViewsTest {
   }
 
   @Test
-  void saysWhyOneWorkerTrainsARunAlthoughMoreWereRequested() {
+  void givesOnlyTheWorkerLimitThatTheWorkerReports() {
     CodedReason streamed = CodedReason.of(ReasonCode.ONE_WORKER_STREAMED);
     Owner owner = scenario.worker("worker-1");
     scenario
@@ -53,7 +53,7 @@ class RunViewsTest {
     assertThat(RunViews.of(scenario.run("a"), progress, null).workerLimit()).isEqualTo(streamed);
 
     scenario.then(new Succeeded("a", 1, owner, RunScenario.result()));
-    assertThat(RunViews.of(scenario.run("a"), null, null).workerLimit()).isEqualTo(streamed);
+    assertThat(RunViews.of(scenario.run("a"), null, null).workerLimit()).isNull();
   }
 
   private static RunSpec forWorkers(int workers) {
