@@ -16,7 +16,7 @@ public enum ScoreMetric {
   private final boolean share;
 
   ScoreMetric(Comparator<Double> bestFirst, boolean share) {
-    this.bestFirst = bestFirst;
+    this.bestFirst = Comparator.comparing((Double value) -> value.isNaN()).thenComparing(bestFirst);
     this.share = share;
   }
 
@@ -24,7 +24,7 @@ public enum ScoreMetric {
     return new Score(this, value);
   }
 
-  /** Orders values of this metric. */
+  /** Orders values of this metric; NaN is the worst. */
   public Comparator<Double> bestFirst() {
     return bestFirst;
   }

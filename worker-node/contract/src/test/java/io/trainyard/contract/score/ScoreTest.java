@@ -5,6 +5,7 @@ import static io.trainyard.contract.score.ScoreMetric.LOSS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,5 +37,15 @@ class ScoreTest {
     assertThat(Score.accuracyOf(LOSS.of(0.5))).isNull();
     assertThat(ACCURACY.of(0.5).accuracyOrZero()).isEqualTo(0.5);
     assertThat(LOSS.of(0.5).accuracyOrZero()).isZero();
+  }
+
+  @Test
+  void ranksNotANumberLastInBothDirections() {
+    List<Double> values = List.of(0.2, Double.NaN, 0.9);
+
+    assertThat(values.stream().sorted(ScoreMetric.ACCURACY.bestFirst()).map(String::valueOf))
+        .containsExactly("0.9", "0.2", "NaN");
+    assertThat(values.stream().sorted(ScoreMetric.LOSS.bestFirst()).map(String::valueOf))
+        .containsExactly("0.2", "0.9", "NaN");
   }
 }
