@@ -15,8 +15,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # Tests of compatibility build released commits.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
