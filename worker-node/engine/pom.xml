@@ -55,7 +55,8 @@
     </dependency>
     <!-- The native libraries of one platform, chosen by the profiles below: the oneDNN build that runs on every CPU
          of the platform. oneDNN and OpenBLAS detect the CPU at run time, so the -avx2 and -avx512 builds, which crash
-         with SIGILL on older CPUs, are not needed. With two builds on the class path, the wrong one would be tried first. -->
+         with SIGILL on older CPUs, are not needed. With two builds on the class path, the wrong one would be tried first.
+         Only DL4J's fallback layers use oneDNN. -->
     <dependency>
       <groupId>org.nd4j</groupId>
       <artifactId>nd4j-native</artifactId>

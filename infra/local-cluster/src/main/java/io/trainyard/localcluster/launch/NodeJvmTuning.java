@@ -88,8 +88,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:MetaspaceSize=96m",
             "-XX:MaxDirectMemorySize=256m",
             // The optimising compiler would take a sixth of a core from the first runs, mostly for
-            // code
-            // that gains nothing. Vectors need it: see package io.trainyard.simd.
+            // code that gains nothing. Vectors need it: see package io.trainyard.simd.
             "-XX:Tier4InvocationThreshold=100000",
             "-XX:Tier4CompileThreshold=200000",
             "-XX:CompileCommand=quiet",

@@ -15,7 +15,7 @@ final class DefaultsForDatasetSize {
 
   private static final int SMALLEST_BATCH = 16;
 
-  /** A CNN needs about 550 bytes for each pixel of a batch, which makes 1.2 GB. */
+  /** DL4J's fallback layers need about 550 bytes for each pixel of a batch: 1.2 GB in all. */
   private static final int MOST_PIXELS_IN_BATCH = 1 << 21;
 
   /** The least number of iterations of a run, unless that takes more than the most epochs. */

@@ -27,7 +27,7 @@ import org.nd4j.linalg.factory.Nd4j;
  *       the heap;
  *   <li>{@code -Dorg.bytedeco.javacpp.maxphysicalbytes=0}: otherwise the whole process is limited
  *       to twice the heap, and the garbage collector runs again and again near that limit;
- *   <li>{@code -Dorg.bytedeco.javacpp.cachedir=...}: the folder to which the native libraries * are
+ *   <li>{@code -Dorg.bytedeco.javacpp.cachedir=...}: the folder to which the native libraries are
  *       unpacked once; it must be permanent and allow execution. The default is {@code
  *       ~/.javacpp/cache};
  *   <li>{@code --add-modules=jdk.incubator.vector}: without it, networks compute with DL4J's slower
