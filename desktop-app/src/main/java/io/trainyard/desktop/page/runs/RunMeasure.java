@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * A result by which successful runs can be charted. Immutable.
@@ -25,17 +26,26 @@ record RunMeasure(
     return new RunMeasure(scores.get("test"), value, scores::value, scores.metric().bestFirst());
   }
 
-  /** All measures, the most important first. */
-  static List<RunMeasure> all(Translations texts) {
+  private static RunMeasure ofScore(Translations texts, ScoreMetric metric) {
+    return ofTest(
+        new ScoreTexts(texts, metric),
+        result -> result.testScore().metric() == metric ? result.testScore().value() : Double.NaN);
+  }
+
+  /** The measures of these results, the most important first. Every result has a loss. */
+  static List<RunMeasure> all(Translations texts, List<RunResult> results) {
+    Stream<ScoreMetric> metrics =
+        results.isEmpty()
+            ? Stream.of(ScoreTexts.usual(texts).metric())
+            : results.stream().map(result -> result.testScore().metric()).distinct().sorted();
+    Stream<RunMeasure> scores =
+        metrics.filter(one -> one != ScoreMetric.LOSS).map(one -> ofScore(texts, one));
+    return Stream.concat(scores, common(texts)).toList();
+  }
+
+  private static Stream<RunMeasure> common(Translations texts) {
     LocalFormats formats = texts.formats();
-    ScoreTexts usual = ScoreTexts.usual(texts);
-    return List.of(
-        ofTest(
-            usual,
-            result ->
-                result.testScore().metric() == usual.metric()
-                    ? result.testScore().value()
-                    : Double.NaN),
+    return Stream.of(
         ofTest(new ScoreTexts(texts, ScoreMetric.LOSS), RunResult::testLoss),
         new RunMeasure(
             texts.get("compare.figure.speed"),

@@ -16,6 +16,7 @@ import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.HBox;
@@ -30,10 +31,10 @@ final class RunScatterView extends VBox {
 
   private final Translations texts;
   private final RunSettings settings;
-  private final List<RunMeasure> measures;
   private final ComboBox<String> measure = new ComboBox<>();
   private final ComboBox<String> setting = new ComboBox<>();
   private final ScatterChart chart;
+  private List<RunMeasure> measures = List.of();
   private List<RunView> runs = List.of();
   private List<RunSetting> differing = List.of();
   private ChartItems shown = ChartItems.NONE;
@@ -42,7 +43,6 @@ final class RunScatterView extends VBox {
     super(10);
     this.texts = context.texts();
     this.settings = settings;
-    this.measures = RunMeasure.all(texts);
     this.chart =
         new ScatterChart(
             new ItemChart.Config(
@@ -50,8 +50,7 @@ final class RunScatterView extends VBox {
                 texts.get("runs.scatter.empty"),
                 context.navigation()::openRun),
             context.activeTheme());
-    measure.getItems().setAll(measures.stream().map(RunMeasure::label).toList());
-    measure.getSelectionModel().selectFirst();
+    offerMeasures();
     choice(measure, "runs.scatter.measure");
     choice(setting, "runs.scatter.setting");
     HBox axes =
@@ -70,6 +69,7 @@ final class RunScatterView extends VBox {
   /** Shows these runs, if they have a result. */
   void show(List<RunView> listed) {
     runs = listed.stream().filter(run -> run.result() != null).limit(MAX_RUNS).toList();
+    offerMeasures();
     List<RunSetting> now = settings.differing(runs);
     if (!names(now).equals(names(differing))) {
       differing = now;
@@ -78,6 +78,18 @@ final class RunScatterView extends VBox {
       setting.setValue(names(now).contains(chosen) ? chosen : usual(now));
     }
     draw();
+  }
+
+  private void offerMeasures() {
+    measures =
+        RunMeasure.all(texts, runs.stream().map(RunView::result).filter(Objects::nonNull).toList());
+    List<String> labels = measures.stream().map(RunMeasure::label).toList();
+    if (!labels.equals(measure.getItems())) {
+      int chosen = measure.getValue() == null ? 0 : labels.indexOf(measure.getValue());
+      measure.getSelectionModel().clearSelection();
+      measure.getItems().setAll(labels);
+      measure.getSelectionModel().select(Math.max(0, chosen));
+    }
   }
 
   private static List<String> names(List<RunSetting> settings) {
