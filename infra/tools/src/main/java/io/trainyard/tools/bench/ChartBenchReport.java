@@ -26,7 +26,7 @@ import java.util.Locale;
  * @param seconds duration of each measurement
  * @param table the table of runs while it is scrolled, sorted and filtered
  */
-record ChartBenchReport(
+public record ChartBenchReport(
     Machine machine,
     int series,
     int pointsPerSecond,
@@ -44,7 +44,7 @@ record ChartBenchReport(
           "-Dprism.order=sw",
           "-Djava.awt.headless=true");
 
-  ChartBenchReport {
+  public ChartBenchReport {
     entries = List.copyOf(entries);
   }
 
@@ -55,17 +55,17 @@ record ChartBenchReport(
    * @param frameMillis time from one frame to the next
    * @param p50Ratio median compared with that of the first entry
    */
-  record DrawingMethod(
+  public record DrawingMethod(
       String name, int points, Frames frameMillis, double p50Ratio, double p99Ratio) {}
 
-  /** Number of frames, and frame times in milliseconds. */
-  record Frames(int frames, double p50, double p99, double max) {}
+  /** Number of frames, and frame times in milliseconds. Percentiles are weighted by time. */
+  public record Frames(int frames, double p50, double p99, double max) {}
 
   /** Frame times of a table with this number of runs. */
-  record RunsTable(int runs, Frames frameMillis) {}
+  public record RunsTable(int runs, Frames frameMillis) {}
 
   /** The output of the measuring process. */
-  record ProcessOutput(
+  public record ProcessOutput(
       int series, int pointsPerSecond, int seconds, List<DrawingMethod> entries, RunsTable table) {}
 
   /** Takes a minute or more. */

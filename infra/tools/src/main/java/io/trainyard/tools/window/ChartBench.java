@@ -1,7 +1,9 @@
 package io.trainyard.tools.window;
 
-import io.trainyard.tools.window.FrameTimeRecorder.Stats;
-import io.trainyard.tools.window.RunsTableBench.Table;
+import io.trainyard.tools.bench.ChartBenchReport.DrawingMethod;
+import io.trainyard.tools.bench.ChartBenchReport.Frames;
+import io.trainyard.tools.bench.ChartBenchReport.ProcessOutput;
+import io.trainyard.tools.bench.ChartBenchReport.RunsTable;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -33,46 +35,25 @@ final class ChartBench {
     this.seconds = seconds;
   }
 
-  /**
-   * The result of all measurements.
-   *
-   * @param series number of live curves
-   * @param pointsPerSecond new points of each curve
-   * @param seconds duration of each measurement
-   */
-  record Report(int series, int pointsPerSecond, int seconds, List<Entry> entries, Table table) {
-    Report {
-      entries = List.copyOf(entries);
-    }
-  }
-
-  /**
-   * The result of one chart.
-   *
-   * @param points initial number of points of all curves
-   * @param frameMillis time from one frame to the next
-   * @param p50Ratio median compared with that of the first entry
-   */
-  record Entry(String name, int points, Stats frameMillis, double p50Ratio, double p99Ratio) {}
-
-  Report run() throws Exception {
-    Stats own = measure(MeasuredChart::trainyard, OWN_POINTS);
-    Stats javaFx = measure(MeasuredChart::javaFx, OTHER_POINTS);
-    Stats jFreeChart = measure(MeasuredChart::jFreeChart, OTHER_POINTS);
-    List<Entry> entries =
+  ProcessOutput run() throws Exception {
+    Frames own = measure(MeasuredChart::trainyard, OWN_POINTS);
+    Frames javaFx = measure(MeasuredChart::javaFx, OTHER_POINTS);
+    Frames jFreeChart = measure(MeasuredChart::jFreeChart, OTHER_POINTS);
+    List<DrawingMethod> entries =
         List.of(
-            new Entry("Trainyard", OWN_POINTS, own, 1, 1),
+            new DrawingMethod("Trainyard", OWN_POINTS, own, 1, 1),
             compared("JavaFX LineChart", javaFx, own),
             compared("JFreeChart XYSeries", jFreeChart, own));
-    Table table = new RunsTableBench(seconds).run();
-    return new Report(SERIES, POINTS_PER_SECOND, seconds, entries, table);
+    RunsTable table = new RunsTableBench(seconds).run();
+    return new ProcessOutput(SERIES, POINTS_PER_SECOND, seconds, entries, table);
   }
 
-  private static Entry compared(String name, Stats stats, Stats own) {
-    return new Entry(name, OTHER_POINTS, stats, stats.p50() / own.p50(), stats.p99() / own.p99());
+  private static DrawingMethod compared(String name, Frames stats, Frames own) {
+    return new DrawingMethod(
+        name, OTHER_POINTS, stats, stats.p50() / own.p50(), stats.p99() / own.p99());
   }
 
-  private Stats measure(Function<SampleLossCurves, MeasuredChart> factory, int points)
+  private Frames measure(Function<SampleLossCurves, MeasuredChart> factory, int points)
       throws Exception {
     SampleLossCurves curves = new SampleLossCurves(SERIES, points / SERIES);
     Stage stage = UiThreadWait.call(Stage::new);

@@ -1,5 +1,6 @@
 package io.trainyard.tools.window;
 
+import io.trainyard.tools.bench.ChartBenchReport.Frames;
 import java.util.Arrays;
 import javafx.animation.AnimationTimer;
 
@@ -21,13 +22,6 @@ final class FrameTimeRecorder {
           frame(System.nanoTime());
         }
       };
-
-  /**
-   * Frame times in milliseconds. Percentiles are weighted by time, not by frames.
-   *
-   * @param frames number of frames
-   */
-  record Stats(int frames, double p50, double p99, double max) {}
 
   FrameTimeRecorder() {
     timer.start();
@@ -51,12 +45,12 @@ final class FrameTimeRecorder {
   }
 
   /** Stops and returns the result. An unfinished frame counts with the time it has taken. */
-  Stats stop() {
+  Frames stop() {
     timer.stop();
     frame(System.nanoTime());
     double[] sorted = Arrays.copyOf(millis, count);
     Arrays.sort(sorted);
-    return new Stats(count, at(sorted, 0.5), at(sorted, 0.99), sorted[count - 1]);
+    return new Frames(count, at(sorted, 0.5), at(sorted, 0.99), sorted[count - 1]);
   }
 
   /**

@@ -15,7 +15,8 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
-import io.trainyard.tools.window.FrameTimeRecorder.Stats;
+import io.trainyard.tools.bench.ChartBenchReport.Frames;
+import io.trainyard.tools.bench.ChartBenchReport.RunsTable;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -56,10 +57,7 @@ final class RunsTableBench {
     this.seconds = seconds;
   }
 
-  /** The frame times with this number of runs. */
-  record Table(int runs, Stats frameMillis) {}
-
-  Table run() throws Exception {
+  RunsTable run() throws Exception {
     Path settings = settings();
     UiThread ui = new UiThread();
     try (TaskRunner tasks = new TaskRunner(ui)) {
@@ -75,11 +73,11 @@ final class RunsTableBench {
       UiThreadWait.pass(seconds);
       return UiThreadWait.call(
           () -> {
-            Stats measured = times.stop();
+            Frames measured = times.stop();
             user.stop();
             page.close();
             stage.close();
-            return new Table(RUNS, measured);
+            return new RunsTable(RUNS, measured);
           });
     }
   }
