@@ -29,15 +29,4 @@ public record ChartFrameRequest(
     columns = Math.max(columns, 1);
     spanned = List.copyOf(spanned);
   }
-
-  /** A request for a chart with its own horizontal axis. */
-  public ChartFrameRequest(
-      Axis axis,
-      double smoothing,
-      boolean logarithmic,
-      @Nullable AxisRange zoom,
-      double expectedEnd,
-      int columns) {
-    this(axis, smoothing, logarithmic, zoom, expectedEnd, columns, List.of());
-  }
 }

@@ -30,9 +30,6 @@ public interface ClusterConnection {
   /** The log lines of all nodes and runs since the connection was made. Safe for any thread. */
   LogBuffer log();
 
-  /** The addresses of the Kafka brokers; empty before the first answer. */
-  Optional<String> brokers();
-
   /** Shows a run that a request returned, without waiting for the next poll. */
   void updateRun(RunView run);
 

@@ -131,14 +131,6 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   }
 
   @Override
-  public Optional<String> brokers() {
-    ClusterView view = snapshot.get().cluster();
-    return view == null || view.kafka().isEmpty()
-        ? Optional.empty()
-        : Optional.of(String.join(",", view.kafka()));
-  }
-
-  @Override
   public void updateRun(RunView run) {
     onPollingThread(
         () -> {

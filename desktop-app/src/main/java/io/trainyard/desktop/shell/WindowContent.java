@@ -121,10 +121,6 @@ final class WindowContent implements Navigation, AutoCloseable {
     return root;
   }
 
-  UserNotifications notifications() {
-    return notifications;
-  }
-
   PageName currentPage() {
     return visiblePage == null ? PageName.OVERVIEW : visiblePage.name();
   }

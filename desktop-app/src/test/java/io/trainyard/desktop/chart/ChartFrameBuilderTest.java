@@ -18,7 +18,7 @@ class ChartFrameBuilderTest {
     ChartFrame frame =
         frame(
             ValueAxisRange.FROM_ZERO,
-            new ChartFrameRequest(Axis.ITERATION, 0, false, null, 400, 50));
+            new ChartFrameRequest(Axis.ITERATION, 0, false, null, 400, 50, List.of()));
 
     assertThat(frame.x()).isEqualTo(new AxisRange(0, 400));
     assertThat(frame.curves().get(0).main().max()).isEqualTo(100);
@@ -77,7 +77,7 @@ class ChartFrameBuilderTest {
     ChartFrame frame =
         frame(
             ValueAxisRange.FROM_ZERO,
-            new ChartFrameRequest(Axis.ITERATION, 0, true, null, Double.NaN, 50));
+            new ChartFrameRequest(Axis.ITERATION, 0, true, null, Double.NaN, 50, List.of()));
 
     assertThat(frame.y().from()).isPositive().isLessThan(0.01);
   }
@@ -99,6 +99,6 @@ class ChartFrameBuilderTest {
 
   private static ChartFrameRequest request(
       double smoothing, @org.jspecify.annotations.Nullable AxisRange zoom) {
-    return new ChartFrameRequest(Axis.ITERATION, smoothing, false, zoom, Double.NaN, 50);
+    return new ChartFrameRequest(Axis.ITERATION, smoothing, false, zoom, Double.NaN, 50, List.of());
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ChartFrameSchedulerTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final ChartFrameRequest REQUEST =
-      new ChartFrameRequest(Axis.ITERATION, 0, false, null, Double.NaN, 50);
+      new ChartFrameRequest(Axis.ITERATION, 0, false, null, Double.NaN, 50, List.of());
 
   private final PointSeries points = new PointSeries();
   private final List<ChartFrame> drawn = new ArrayList<>();

@@ -106,7 +106,7 @@ class DrawnLossTest {
     telemetry.metrics(metrics);
     ChartSeries series = new ChartSeries("", 0, telemetry.trainingLoss(), true, 0);
     ChartFrameRequest request =
-        new ChartFrameRequest(Axis.ITERATION, smoothing, false, null, Double.NaN, 400);
+        new ChartFrameRequest(Axis.ITERATION, smoothing, false, null, Double.NaN, 400, List.of());
     return new ChartFrameBuilder(ValueAxisRange.FROM_ZERO)
         .build(List.of(series), request)
         .curves()

@@ -74,6 +74,7 @@ class WorkerRunsClientTest {
     return new WorkerRunsClient(new LocalAccessToken("secret"), check)
         .currentRuns(
             List.of(
-                new ServiceStatus("worker-1", ServiceKind.WORKER, 1L, address, State.UP, null, 0)));
+                new ServiceStatus(
+                    "worker-1", ServiceKind.WORKER, 1L, address, State.UP, null, 0, null)));
   }
 }

@@ -113,10 +113,7 @@ final class FaultTestCluster implements ObservedCluster {
             .toList();
     CassandraSettings settings =
         new CassandraSettings(
-            cassandra,
-            CassandraSettings.DEFAULT_DATACENTER,
-            cassandra.size(),
-            new CassandraLogin(login.user(), login.password()));
+            cassandra, "dc1", cassandra.size(), new CassandraLogin(login.user(), login.password()));
     return new Observers(
         client,
         journalObserver,

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -67,15 +66,6 @@ public final class HomeLock implements AutoCloseable {
 
   private static LocalClusterException alreadyHeld(Path file) {
     return new LocalClusterException("A local cluster already runs in " + file.getParent() + ".");
-  }
-
-  public static boolean isHeld(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return false;
-    }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      return tryLock(channel) == null;
-    }
   }
 
   private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {

@@ -134,10 +134,6 @@ public final class LocalCluster implements AutoCloseable {
     return cluster;
   }
 
-  public Topology topology() {
-    return workers.config().topology();
-  }
-
   public ServiceEndpoints endpoints() {
     return workers.config().endpoints();
   }

@@ -90,13 +90,6 @@ public record ServiceEndpoints(
         .toList();
   }
 
-  /** The address of each of these services by its name, in this order. */
-  public Map<String, String> addressesByName(List<Service> order) {
-    Map<String, String> named = new LinkedHashMap<>();
-    order.forEach(service -> named.put(service.name(), address(service)));
-    return named;
-  }
-
   private static int required(Map<Service, Integer> ports, Service service) {
     Integer port = ports.get(service);
     if (port == null) {

@@ -200,10 +200,6 @@ public final class DatasetsPage implements Page {
     return datasetTexts.facts(entry);
   }
 
-  UploadPreviewViewModel preview() {
-    return previewViewModel;
-  }
-
   private Node emptyCard() {
     boolean none = viewModel.loaded().get() && viewModel.entries().get().isEmpty();
     String key = none ? "none" : "look";

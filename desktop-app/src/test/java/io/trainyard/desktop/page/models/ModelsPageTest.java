@@ -307,11 +307,6 @@ class ModelsPageTest {
     }
 
     @Override
-    public Optional<String> brokers() {
-      return Optional.empty();
-    }
-
-    @Override
     public void updateRun(RunView run) {
       throw new UnsupportedOperationException();
     }

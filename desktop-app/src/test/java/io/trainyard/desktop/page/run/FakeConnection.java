@@ -62,11 +62,6 @@ public final class FakeConnection implements ClusterConnection {
   }
 
   @Override
-  public Optional<String> brokers() {
-    return Optional.empty();
-  }
-
-  @Override
   public void updateRun(RunView run) {
     learned.add(run);
   }

@@ -122,7 +122,7 @@ class ServicesViewModelTest {
   @Test
   void aFrozenServiceIsDownAlthoughItsProcessRuns() {
     ServiceStatus running =
-        new ServiceStatus("cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.UP, null, 0);
+        new ServiceStatus("cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.UP, null, 0, null);
 
     assertThat(stores(Health.State.DOWN, running)).containsExactly("cassandra-1 DANGER Down");
     assertThat(stores(Health.State.DEGRADED, running))
@@ -133,9 +133,10 @@ class ServicesViewModelTest {
   @Test
   void doesNotBlameEachOfSeveralProcessesForAProblemOfOne() {
     ServiceStatus first =
-        new ServiceStatus("cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.SILENT, null, 0);
+        new ServiceStatus(
+            "cassandra-1", ServiceKind.CASSANDRA, 1L, "a", State.SILENT, null, 0, null);
     ServiceStatus second =
-        new ServiceStatus("cassandra-2", ServiceKind.CASSANDRA, 2L, "b", State.UP, null, 0);
+        new ServiceStatus("cassandra-2", ServiceKind.CASSANDRA, 2L, "b", State.UP, null, 0, null);
 
     assertThat(stores(Health.State.DEGRADED, first, second))
         .containsExactly("cassandra-1 DANGER Unhealthy", "cassandra-2 SUCCESS Up");
@@ -194,6 +195,6 @@ class ServicesViewModelTest {
   }
 
   private static ServiceStatus worker(String name, State state) {
-    return new ServiceStatus(name, ServiceKind.WORKER, 1L, "a", state, null, 0);
+    return new ServiceStatus(name, ServiceKind.WORKER, 1L, "a", state, null, 0, null);
   }
 }

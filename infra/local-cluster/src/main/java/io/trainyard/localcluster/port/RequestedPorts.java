@@ -23,10 +23,6 @@ public record RequestedPorts(Map<String, Integer> explicit, boolean preferDefaul
     explicit = Map.copyOf(explicit);
   }
 
-  public static RequestedPorts defaults() {
-    return new RequestedPorts(Map.of(), true);
-  }
-
   /** Free ports only, for clusters that run beside the user's own. */
   public static RequestedPorts anyFree() {
     return new RequestedPorts(Map.of(), false);

@@ -37,18 +37,6 @@ public record ServiceStatus(
     DOWN
   }
 
-  /** A service that is not restarting. */
-  public ServiceStatus(
-      String name,
-      ServiceKind kind,
-      @Nullable Long pid,
-      String address,
-      State state,
-      @Nullable String why,
-      int restarts) {
-    this(name, kind, pid, address, state, why, restarts, null);
-  }
-
   public boolean isUp() {
     return state == State.UP;
   }

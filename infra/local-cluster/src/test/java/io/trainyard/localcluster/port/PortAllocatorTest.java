@@ -21,7 +21,7 @@ class PortAllocatorTest {
 
   @Test
   void prefersTheDefaultPorts() {
-    ServiceEndpoints endpoints = choose(Topology.full(), RequestedPorts.defaults());
+    ServiceEndpoints endpoints = choose(Topology.full(), RequestedPorts.parse(""));
 
     assertThat(endpoints.addresses(ServiceKind.MASTER)).containsExactly("http://127.0.0.1:5000");
     assertThat(endpoints.addresses(ServiceKind.WORKER))
@@ -36,7 +36,7 @@ class PortAllocatorTest {
   void usesANearbyPortButNoDefaultPortOfAnotherService() {
     portsInUse.addAll(List.of(5000, 9092));
 
-    ServiceEndpoints endpoints = choose(Topology.full(), RequestedPorts.defaults());
+    ServiceEndpoints endpoints = choose(Topology.full(), RequestedPorts.parse(""));
 
     assertThat(endpoints.addresses(ServiceKind.MASTER)).containsExactly("http://127.0.0.1:5001");
     assertThat(endpoints.kafkaBootstrap())
@@ -47,7 +47,7 @@ class PortAllocatorTest {
   void givesEachServiceADifferentPort() {
     Topology many = Topology.full().withWorkers(Topology.MAX_WORKERS);
 
-    ServiceEndpoints endpoints = choose(many, RequestedPorts.defaults());
+    ServiceEndpoints endpoints = choose(many, RequestedPorts.parse(""));
 
     Set<Integer> ports = new HashSet<>(endpoints.clientPorts().values());
     ports.addAll(endpoints.internalPorts().values());
@@ -56,12 +56,12 @@ class PortAllocatorTest {
 
   @Test
   void anAdditionalServiceGetsAnUnusedPort() {
-    ServiceEndpoints endpoints = choose(Topology.standard(), RequestedPorts.defaults());
+    ServiceEndpoints endpoints = choose(Topology.standard(), RequestedPorts.parse(""));
     Service third = new Service(ServiceKind.WORKER, 3);
     portsInUse.add(9002);
 
     int port =
-        new PortAllocator(reservations(), RequestedPorts.defaults())
+        new PortAllocator(reservations(), RequestedPorts.parse(""))
             .allocateAdditional(third, endpoints);
 
     // Another program uses 9002, and the services keep their ports even if they do not listen now.

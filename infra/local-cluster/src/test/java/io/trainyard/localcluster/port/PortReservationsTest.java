@@ -37,7 +37,7 @@ class PortReservationsTest {
       throw new IllegalStateException(e);
     }
     ServiceEndpoints endpoints =
-        new PortAllocator(reservations, RequestedPorts.defaults())
+        new PortAllocator(reservations, RequestedPorts.parse(""))
             .allocate(Topology.full().services());
     Set<String> ports = new HashSet<>();
     Stream.of(endpoints.clientPorts(), endpoints.internalPorts())

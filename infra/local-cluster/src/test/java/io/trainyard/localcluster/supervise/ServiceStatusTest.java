@@ -33,7 +33,8 @@ class ServiceStatusTest {
 
     ServiceStatus status = Json.read(released, ServiceStatus.class);
 
-    assertThat(status).isEqualTo(new ServiceStatus("one", kind, 7L, "127.0.0.1:1", state, null, 0));
+    assertThat(status)
+        .isEqualTo(new ServiceStatus("one", kind, 7L, "127.0.0.1:1", state, null, 0, null));
     assertThat(Json.tree(Json.bytes(status))).isEqualTo(Json.tree(released));
   }
 }

@@ -13,26 +13,10 @@ record PlannedFault(Kind kind, String service, Duration frozen) {
   /** The effect on the process. */
   enum Kind {
     /** {@code kill -KILL}: the process ends at once. */
-    KILL("KILL"),
+    KILL,
     /** {@code kill -STOP}, later {@code -CONT}: the process stands still for a time. */
-    FREEZE("STOP"),
+    FREEZE,
     /** {@code kill -TERM}: the process shuts down in an orderly way. */
-    TERMINATE("TERM");
-
-    private final String signal;
-
-    Kind(String signal) {
-      this.signal = signal;
-    }
-
-    String signal() {
-      return signal;
-    }
-  }
-
-  @Override
-  public String toString() {
-    String suffix = frozen.isZero() ? "" : " for " + frozen.toSeconds() + " s";
-    return kind + " " + service + suffix;
+    TERMINATE
   }
 }

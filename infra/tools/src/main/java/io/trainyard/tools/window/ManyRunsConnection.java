@@ -113,11 +113,6 @@ final class ManyRunsConnection implements ClusterConnection {
   }
 
   @Override
-  public Optional<String> brokers() {
-    return Optional.empty();
-  }
-
-  @Override
   public void updateRun(RunView run) {
     throw new UnsupportedOperationException();
   }

@@ -14,31 +14,4 @@ public interface ChunkSource {
    * array for each chunk, garbage would fill the heap, and the process would grow.
    */
   default void recycle(Chunk chunk) {}
-
-  /**
-   * Wraps a source to report every loaded chunk, which shows progress while a window of chunks is
-   * loaded.
-   *
-   * @param loaded called after each chunk, on the loading thread
-   */
-  static ChunkSource notifying(ChunkSource source, Runnable loaded) {
-    return new ChunkSource() {
-      @Override
-      public int chunks() {
-        return source.chunks();
-      }
-
-      @Override
-      public Chunk load(int index) throws IOException {
-        Chunk chunk = source.load(index);
-        loaded.run();
-        return chunk;
-      }
-
-      @Override
-      public void recycle(Chunk chunk) {
-        source.recycle(chunk);
-      }
-    };
-  }
 }

@@ -43,10 +43,6 @@ final class ChunkWindow implements AutoCloseable {
     return capacity;
   }
 
-  int items() {
-    return items;
-  }
-
   void add(Chunk chunk) {
     if (heapChunks.isEmpty() && writeToFile(chunk)) {
       itemsInFile += chunk.items();

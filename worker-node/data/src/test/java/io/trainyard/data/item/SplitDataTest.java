@@ -65,17 +65,6 @@ class SplitDataTest {
   }
 
   @Test
-  void reportsEveryLoadedChunk() throws IOException {
-    AtomicInteger loadedChunks = new AtomicInteger();
-    ChunkSource source =
-        ChunkSource.notifying(source(new AtomicInteger()), loadedChunks::incrementAndGet);
-
-    InMemorySplitData.load(source);
-
-    assertThat(loadedChunks).hasValue(chunks.size());
-  }
-
-  @Test
   void shufflesWithinAWindowWhenStreamed() throws IOException {
     List<Integer> seen = read(streamed(2).shuffled(7, 1), new ArrayList<>());
 

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * Decides when to take a checkpoint: at the end of each epoch, and when the last one is too old.
  * Checkpoints never take more than their share of the time, and never overlap. Thread-safe: the
- * learning thread asks and starts, the storing thread finishes, and any thread may request one.
+ * learning thread asks and starts, and the storing thread finishes.
  */
 public final class CheckpointSchedule {
   private final Intervals intervals;
@@ -14,7 +14,6 @@ public final class CheckpointSchedule {
   private long startedNanos;
   private long costNanos;
   private boolean inProgress;
-  private boolean requested;
 
   /**
    * How often to take checkpoints.
@@ -52,21 +51,10 @@ public final class CheckpointSchedule {
     if (inProgress) {
       return false;
     }
-    if (requested) {
-      return true;
-    }
     long since = ticker.getAsLong() - startedNanos;
     // Divide, because multiplying a very long duration would overflow.
     boolean affordable = since / intervals.costFactor() >= costNanos;
     return affordable && (epochEnded || since >= intervals.maxInterval().toNanos());
-  }
-
-  /**
-   * Requests a checkpoint at the next opportunity regardless of its cost, for example before a
-   * pause or a hand-over.
-   */
-  public synchronized void requestNow() {
-    requested = true;
   }
 
   /** Must be called when a checkpoint starts. */
@@ -75,7 +63,6 @@ public final class CheckpointSchedule {
       throw new IllegalStateException("a checkpoint is already in progress");
     }
     inProgress = true;
-    requested = false;
     startedNanos = ticker.getAsLong();
   }
 

@@ -54,16 +54,6 @@ public record TrainingCheckpoint(
     return state.progress().iteration();
   }
 
-  /** Whether the checkpoint was taken right after the best epoch so far. */
-  public boolean isBest() {
-    return state.progress().epoch().iterations() == 0
-        && state
-            .progress()
-            .best()
-            .filter(best -> best.epoch() == state.progress().epochsDone())
-            .isPresent();
-  }
-
   /**
    * Checks that a run can resume from this checkpoint.
    *

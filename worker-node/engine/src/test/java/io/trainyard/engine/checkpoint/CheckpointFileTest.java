@@ -52,7 +52,6 @@ class CheckpointFileTest {
     assertThat(progress.items()).isEqualTo(164);
     assertThat(progress.validation().orElseThrow().items()).isEqualTo(100);
     assertThat(progress.best().orElseThrow().epoch()).isEqualTo(1);
-    assertThat(checkpoint.isBest()).isFalse();
     assertThat(checkpoint.provenance().hyperparameters())
         .isEqualTo(new Hyperparameters(3, 32, 0.002, 5));
     assertThat(checkpoint.provenance().epochs()).isEqualTo(1);

@@ -63,29 +63,6 @@ class CheckpointScheduleTest {
   }
 
   @Test
-  void isDueAtOnceWhenRequested() {
-    take(Duration.ofDays(1));
-    schedule.requestNow();
-
-    assertThat(schedule.isDue(false)).isTrue();
-    schedule.started();
-    schedule.finished(Duration.ofDays(10_000));
-    assertThat(schedule.isDue(false)).isFalse();
-    assertThat(schedule.isDue(true)).isFalse();
-  }
-
-  @Test
-  void remembersARequestDuringACheckpoint() {
-    schedule.started();
-    schedule.requestNow();
-    assertThat(schedule.isDue(false)).isFalse();
-
-    schedule.finished(Duration.ofDays(1));
-
-    assertThat(schedule.isDue(false)).isTrue();
-  }
-
-  @Test
   void usesTheGivenIntervals() {
     CheckpointSchedule often =
         new CheckpointSchedule(

@@ -4,9 +4,6 @@ package io.trainyard.node.config;
 public final class ConfigException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The exit code of the process. */
-  public static final int EXIT_CODE = 2;
-
   ConfigException(String message) {
     super(message);
   }

@@ -7,15 +7,12 @@ import io.trainyard.contract.error.TrainyardException;
 public final class CorruptDatasetException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
-  private final String chunkId;
-
   CorruptDatasetException(String split, int chunk, String chunkId, RuntimeException cause) {
     super(
         ErrorCode.INTERNAL,
         "Chunk %d of the %s split (%s) is damaged: %s"
             .formatted(chunk + 1, split, chunkId, cause.getMessage()),
         cause);
-    this.chunkId = chunkId;
   }
 
   /** For a damaged manifest. */
@@ -24,11 +21,5 @@ public final class CorruptDatasetException extends TrainyardException {
         ErrorCode.INTERNAL,
         "The manifest of dataset %s is damaged: %s".formatted(datasetId, cause.getMessage()),
         cause);
-    this.chunkId = datasetId;
-  }
-
-  /** The id of the damaged blob: a chunk, or the manifest. */
-  public String chunkId() {
-    return chunkId;
   }
 }

@@ -17,8 +17,6 @@ public record CassandraSettings(
     String datacenter,
     int replicas,
     @Nullable CassandraLogin login) {
-  public static final String DEFAULT_DATACENTER = "dc1";
-
   public CassandraSettings {
     contactPoints = List.copyOf(contactPoints);
     if (contactPoints.isEmpty()) {
