@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
@@ -16,6 +17,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableColumn;
@@ -71,6 +73,28 @@ class RunsPageTest {
   void close() throws Exception {
     onWindow(() -> stage.hide());
     master.close();
+  }
+
+  @Test
+  void keepsTheChosenMeasureOfTheScatterChartWhenRunsArrive() throws Exception {
+    onWindow(
+        () -> {
+          var context = window.context(cluster, folder);
+          RunScatterView view =
+              new RunScatterView(
+                  context, new RunSettings(context.texts(), () -> DatasetNames.NONE));
+          ComboBox<?> measure = (ComboBox<?>) view.lookup(".combo-box");
+          assertThat(measure.getValue()).isEqualTo("Test accuracy");
+          measure.getSelectionModel().select(1);
+
+          view.show(
+              List.of(
+                  SampleRuns.run("a", RunState.SUCCEEDED),
+                  SampleRuns.run("b", RunState.SUCCEEDED)));
+
+          assertThat(measure.getItems()).hasSize(4);
+          assertThat(measure.getValue()).isEqualTo("Test loss");
+        });
   }
 
   @Test
