@@ -90,7 +90,8 @@ class DamagedBlobRepairIT {
     copies(1);
     flip(id, forged);
     copies(2);
-    assertThat(rightCopies(id)).isEqualTo(1);
+    // A busy node learns late that it has a replica again, and until then returns the other one.
+    await().untilAsserted(() -> assertThat(rightCopies(id)).isEqualTo(1));
   }
 
   private void copies(int replicas) {
