@@ -265,9 +265,18 @@ final class TrainingLoop implements RunningTraining {
     }
     boolean lastChance =
         epochsDone + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
-    return explosion.hasExploded(lastChance)
+    return explosion.hasExploded(lastChance) && !endsWithBestAnyway()
         ? Optional.of(diverged(iteration, explosion.recentLoss()))
         : validate();
+  }
+
+  /** Early stopping then ends a finite explosion, and the run still succeeds with a good model. */
+  private boolean endsWithBestAnyway() {
+    return validations.lastImprovement() != null
+        && validations
+            .kept()
+            .filter(best -> !explosion.isFarAboveGuessing(best.loss()))
+            .isPresent();
   }
 
   private Optional<TrainingOutcome> validate() throws IOException {
@@ -278,7 +287,7 @@ final class TrainingLoop implements RunningTraining {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       // An epoch of a tiny dataset can end within the spike of the first steps.
-      if (iteration > ExplosionDetector.SPIKE
+      if (iteration > ExplosionDetector.SPIKE && !endsWithBestAnyway()
           ? explosion.isConfirmedBy(result.get())
           : result.get().hasDiverged()) {
         return Optional.of(diverged(iteration, result.get().loss()));
@@ -351,12 +360,12 @@ final class TrainingLoop implements RunningTraining {
         return Optional.of(diverged(iteration + 1, batch.loss()));
       }
       count(batch, learner.scoreAt(i));
-      if (explosion.hasExploded(false)) {
+      if (explosion.hasExploded(false) && !endsWithBestAnyway()) {
         return Optional.of(diverged(iteration, explosion.recentLoss()));
       }
     }
     fallback.roundDone(iteration);
-    if (explosion.isCalm()) {
+    if (explosion.isCalm() || endsWithBestAnyway()) {
       listener.checkpointPossible(this, false);
     }
     return Optional.empty();

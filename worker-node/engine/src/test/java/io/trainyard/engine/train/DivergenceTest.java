@@ -53,6 +53,15 @@ class DivergenceTest implements TrainingListener {
   }
 
   @Test
+  void aTrainingWithPatienceStopsEarlyWithItsBestNetworkInstead() throws IOException {
+    TrainingOutcome outcome = train(steered(job(9, 0.01, Map.of("patience", 2)), 111), 1);
+
+    TrainingOutcome.Finished finished = (TrainingOutcome.Finished) outcome;
+    assertThat(finished.epochs()).isEqualTo(3);
+    assertThat(finished.test().score().value()).isGreaterThan(0.8);
+  }
+
+  @Test
   void aTrainingThatExplodesFromItsStartKeepsNothing() throws IOException {
     TrainingOutcome.Diverged diverged = (TrainingOutcome.Diverged) train(job(3, 10, Map.of()), 1);
 
