@@ -25,7 +25,7 @@ final class DivergenceAdvice {
         stored.isPresent()
             ? "The best network so far, of iteration "
                 + stored.get()
-                + ", is kept. Go on from it with a rate of "
+                + ", is kept as the last checkpoint. Go on from it with a rate of "
                 + safer
                 + ": trainyard continue "
                 + attempt.runId()

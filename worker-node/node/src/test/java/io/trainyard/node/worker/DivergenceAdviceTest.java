@@ -21,7 +21,7 @@ class DivergenceAdviceTest {
     assertThat(error.message())
         .isEqualTo(
             "The loss became 17.3 at iteration 130; the learning rate of 5 is probably too high."
-                + " The best network so far, of iteration 100, is kept. Go on from it with a rate"
+                + " The best network so far, of iteration 100, is kept as the last checkpoint. Go on from it with a rate"
                 + " of 0.001: trainyard continue run-1 --epochs 1");
   }
 
