@@ -55,7 +55,7 @@ flags=(
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"
-  -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:CompileCommand=quiet
+  -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
   -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05
   -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false
   -XX:CompileCommand=dontinline,io.trainyard.simd.*::* --add-modules=jdk.incubator.vector

@@ -91,6 +91,9 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             // code that gains nothing. Vectors need it: see package io.trainyard.simd.
             "-XX:Tier4InvocationThreshold=100000",
             "-XX:Tier4CompileThreshold=200000",
+            // With these thresholds, the JVM would not yet trust the types that it has seen in the
+            // Vector API when it compiles the layers, and they would stay half as fast.
+            "-XX:ProfileMaturityPercentage=0",
             "-XX:CompileCommand=quiet",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.05",
             "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -13,6 +14,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.bytedeco.javacpp.Pointer;
@@ -105,6 +107,24 @@ class FastPathTest {
     fresh.learn(batch);
 
     assertThat(used.parameterHash()).isEqualTo(fresh.parameterHash());
+  }
+
+  /** Vectors that the compiler leaves in the heap take many megabytes, and halve the speed. */
+  @ParameterizedTest
+  @EnumSource
+  void keepsItsVectorsInRegistersOnceItIsCompiled(ModelType model) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    Network network = RandomBatches.network(model);
+    Batch batch = RandomBatches.batch(network, 128, 1);
+    long allocated = Long.MAX_VALUE;
+
+    for (int step = 0; step < 300 && allocated > 2_000_000; step++) {
+      long before = threads.getCurrentThreadAllocatedBytes();
+      network.learn(batch);
+      allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    assertThat(allocated).isLessThanOrEqualTo(2_000_000);
   }
 
   @Test
