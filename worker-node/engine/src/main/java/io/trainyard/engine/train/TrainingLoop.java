@@ -287,9 +287,8 @@ final class TrainingLoop implements RunningTraining {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       // An epoch of a tiny dataset can end within the spike of the first steps.
-      if (iteration > ExplosionDetector.SPIKE && !endsWithBestAnyway()
-          ? explosion.isConfirmedBy(result.get())
-          : result.get().hasDiverged()) {
+      boolean finiteCounts = iteration > ExplosionDetector.SPIKE && !endsWithBestAnyway();
+      if (finiteCounts ? explosion.isConfirmedBy(result.get()) : result.get().hasDiverged()) {
         return Optional.of(diverged(iteration, result.get().loss()));
       }
     }
