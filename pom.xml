@@ -97,7 +97,9 @@
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>jfx-21</monocle.version>
     <!-- The examples in exported models name this version, too. -->
-    <onnxruntime.version>1.22.0</onnxruntime.version>
+    <onnxruntime.version>1.23.2</onnxruntime.version>
+    <!-- Later versions have no native library for Macs with Intel processors. -->
+    <tokenizers.version>0.29.0</tokenizers.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.12</nullaway.version>

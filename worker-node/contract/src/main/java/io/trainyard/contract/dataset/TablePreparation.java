@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param header whether the table named its columns
  * @param classColumn name of the column with the classes; null if it is not known
  * @param delimiter the character between the cells; null for a workbook, and in older preparations
+ * @param texts the columns of sentences, which an item holds behind its numbers. They are not among
+ *     the inputs, because released clients know only two kinds of those
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TablePreparation(
@@ -21,11 +23,32 @@ public record TablePreparation(
     List<String> columns,
     boolean header,
     @Nullable String classColumn,
-    @Nullable String delimiter)
+    @Nullable String delimiter,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextColumn> texts)
     implements Preparation {
-  public TablePreparation {
-    inputs = List.copyOf(inputs);
-    columns = List.copyOf(columns);
+  public TablePreparation(
+      List<InputColumn> inputs,
+      List<String> columns,
+      boolean header,
+      @Nullable String classColumn,
+      @Nullable String delimiter,
+      @Nullable List<TextColumn> texts) {
+    this.inputs = List.copyOf(inputs);
+    this.columns = List.copyOf(columns);
+    this.header = header;
+    this.classColumn = classColumn;
+    this.delimiter = delimiter;
+    this.texts = texts == null ? List.of() : List.copyOf(texts);
+  }
+
+  /** Creates the preparation of a table without texts. */
+  public TablePreparation(
+      List<InputColumn> inputs,
+      List<String> columns,
+      boolean header,
+      @Nullable String classColumn,
+      @Nullable String delimiter) {
+    this(inputs, columns, header, classColumn, delimiter, null);
   }
 
   /** Creates the preparation of a table whose delimiter is not known. */

@@ -6,6 +6,7 @@ import static io.trainyard.contract.run.HyperparameterDefinition.Group.LEARNING;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.NETWORK;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.STOPPING;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
@@ -15,6 +16,7 @@ import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All hyperparameters, in the order in which users see them. The texts are in {@code
@@ -46,6 +48,14 @@ public final class HyperparameterCatalog {
           new WholeNumber(Long.MIN_VALUE, Long.MAX_VALUE),
           model -> model.defaults.seed());
 
+  public static final HyperparameterDefinition<String> ENCODER =
+      new HyperparameterDefinition<>(
+          "encoder",
+          NETWORK,
+          new Choice(
+              Stream.concat(Stream.of(Encoder.NONE), Stream.of(Encoder.values()).map(Encoder::key))
+                  .toList()),
+          model -> model == ModelType.MLP ? Encoder.NONE : null);
   public static final HyperparameterDefinition<List<Integer>> UNITS = layers("units", 8, 4096);
   public static final HyperparameterDefinition<List<Integer>> FILTERS = layers("filters", 5, 512);
   public static final HyperparameterDefinition<Double> DROPOUT = number("dropout", NETWORK, 0.9);
@@ -81,6 +91,7 @@ public final class HyperparameterCatalog {
           BATCH_SIZE,
           LEARNING_RATE,
           SEED,
+          ENCODER,
           UNITS,
           FILTERS,
           DROPOUT,

@@ -38,6 +38,17 @@ public final class Chunk {
     return ByteBuffer.wrap(copy);
   }
 
+  /** Returns a copy of an item's numbers and texts. */
+  public ItemContent content(int index) {
+    float[] numbers = new float[itemBytes / format.bytes()];
+    if (format == NumberFormat.FLOAT) {
+      item(index).asFloatBuffer().get(numbers);
+    } else {
+      copyBytes(index, numbers);
+    }
+    return ItemContent.of(numbers);
+  }
+
   /** The live array. */
   public byte[] raw() {
     return raw;

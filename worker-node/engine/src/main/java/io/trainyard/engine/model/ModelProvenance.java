@@ -6,8 +6,10 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +74,14 @@ public record ModelProvenance(
    */
   public NetworkLayout layout() {
     hyperparameters.requireKnown();
-    return NetworkLayout.of(model, new ItemShape(itemShape), classes, hyperparameters);
+    ItemShape input =
+        embedding().map(step -> ItemShape.of(step.size())).orElse(new ItemShape(itemShape));
+    return NetworkLayout.of(model, input, classes, hyperparameters);
+  }
+
+  /** The step in front of the network; empty if the network takes the items as they are. */
+  public Optional<Embedding> embedding() {
+    return Embedding.of(hyperparameters, new ItemShape(itemShape), preparation);
   }
 
   /** How many numbers the optimizer keeps between two steps. */

@@ -1,0 +1,69 @@
+package io.trainyard.contract.encoder;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The pretrained networks that turn a picture or a text into an embedding, from which an MLP then
+ * learns. Stored models name them by {@link #key}, so neither a key nor its files may ever change.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
+public enum Encoder {
+  DINOV2_SMALL("dinov2-small", Input.PICTURES, 384, EncoderFiles.DINOV2_SMALL),
+  RESNET18("resnet18", Input.PICTURES, 512, EncoderFiles.RESNET18),
+  MINILM("minilm", Input.TEXTS, 384, EncoderFiles.MINILM),
+  MULTILINGUAL_MINILM("multilingual-minilm", Input.TEXTS, 384, EncoderFiles.MULTILINGUAL_MINILM);
+
+  /** The value of the hyperparameter {@code encoder} for a network that learns from scratch. */
+  public static final String NONE = "none";
+
+  /** What an encoder takes. */
+  public enum Input {
+    PICTURES,
+    TEXTS
+  }
+
+  private final String key;
+  private final Input input;
+  private final int embeddingSize;
+  private final List<WeightsFile> files;
+
+  Encoder(String key, Input input, int embeddingSize, List<WeightsFile> files) {
+    this.key = key;
+    this.input = input;
+    this.embeddingSize = embeddingSize;
+    this.files = files;
+  }
+
+  /** The encoder with this key; empty for {@value #NONE} and for unknown keys. */
+  public static Optional<Encoder> find(String key) {
+    return Stream.of(values()).filter(encoder -> encoder.key.equals(key)).findFirst();
+  }
+
+  /** The encoder of a run; empty if it learns from scratch. */
+  public static Optional<Encoder> of(Hyperparameters settings) {
+    return find(String.valueOf(settings.additional().get(HyperparameterCatalog.ENCODER.key())));
+  }
+
+  /** Its value of the hyperparameter {@code encoder}. */
+  public String key() {
+    return key;
+  }
+
+  public Input input() {
+    return input;
+  }
+
+  /** How many numbers it gives for one picture or text. */
+  public int embeddingSize() {
+    return embeddingSize;
+  }
+
+  /** The weights first, then the tokenizer if it has one. */
+  public List<WeightsFile> files() {
+    return files;
+  }
+}

@@ -1,0 +1,38 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.data.item.ItemShape;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The frozen step between the items of a dataset and the network. Needs no native library. */
+public sealed interface Embedding permits PictureEmbedding, TextEmbedding {
+  /** The step of a run; empty if its network takes the items as they are. */
+  static Optional<Embedding> of(
+      Hyperparameters settings, ItemShape item, @Nullable Preparation preparation) {
+    Optional<Encoder> encoder = Encoder.of(settings);
+    if (preparation instanceof TablePreparation table && !table.texts().isEmpty()) {
+      return Optional.of(new TextEmbedding(encoder, table));
+    }
+    return encoder.map(chosen -> new PictureEmbedding(chosen, item));
+  }
+
+  /** How many numbers the network receives for an item. */
+  int size();
+
+  /** Equal for two steps only if they give the same numbers for the same chunk. */
+  String id();
+
+  /** How many items make one job of a worker: a few seconds of work, and at most 1 MB. */
+  int itemsPerJob();
+
+  /** Roughly how many billion operations one item takes. */
+  double gigaflopsPerItem();
+
+  /** Loads the encoder. Blocking. */
+  Embedder open(WeightsSource weights) throws IOException;
+}
