@@ -3,6 +3,7 @@ package io.trainyard.contract.run;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.Map;
 
@@ -77,6 +78,11 @@ public record Hyperparameters(
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
     return DefaultsForDatasetSize.apply(defaultsOf(model), dataset);
+  }
+
+  /** The default hyperparameters of an MLP that learns from this encoder, which they name. */
+  public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
+    return HeadDefaults.of(encoder, dataset);
   }
 
   /** Whether training usually diverges with a learning rate. Every program warns its user then. */
