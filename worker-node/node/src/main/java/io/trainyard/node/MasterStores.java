@@ -38,6 +38,7 @@ import io.trainyard.node.store.MissingReplicaRepair;
 import io.trainyard.node.store.ReplicationReport;
 import io.trainyard.node.store.RunHistory;
 import io.trainyard.node.store.UnreferencedBlobCounter;
+import io.trainyard.node.weights.WeightsBlobs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -156,7 +157,9 @@ final class MasterStores {
 
   private List<Supplier<Set<String>>> referencedBlobs() {
     return List.of(
-        catalog::referencedBlobs, new BlobsReferencedByRuns(shared.journal(), JOURNAL_TIMEOUT));
+        catalog::referencedBlobs,
+        WeightsBlobs::referenced,
+        new BlobsReferencedByRuns(shared.journal(), JOURNAL_TIMEOUT));
   }
 
   /** Creates the audit, which checks that everything the journal references exists. */

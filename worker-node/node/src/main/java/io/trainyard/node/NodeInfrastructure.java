@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.cache.RedisSettings;
@@ -32,6 +33,8 @@ import io.trainyard.node.store.CassandraLogin;
 import io.trainyard.node.store.CassandraSession;
 import io.trainyard.node.store.CassandraSettings;
 import io.trainyard.node.store.ReplicationReport;
+import io.trainyard.node.weights.LocalWeights;
+import io.trainyard.node.weights.WeightsBlobs;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -64,7 +67,8 @@ record NodeInfrastructure(
     CassandraSession cassandra,
     BlobStore blobs,
     RedisCache redis,
-    BlobCache cache) {
+    BlobCache cache,
+    WeightsSource weights) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeInfrastructure.class);
 
   /** How long a starting node waits for each service, which may be starting too. */
@@ -115,7 +119,13 @@ record NodeInfrastructure(
         cassandra,
         blobs,
         redis,
-        new BlobCache(redis, blobs, meters));
+        new BlobCache(redis, blobs, meters),
+        new LocalWeights(weightsCache(config), new WeightsBlobs(blobs)));
+  }
+
+  /** The folder in which the nodes of this computer keep the files of encoders. */
+  static Path weightsCache(NodeConfig config) {
+    return config.home().resolve("cache/weights");
   }
 
   /** Replays the journal to its current end. Listeners must be registered before. */

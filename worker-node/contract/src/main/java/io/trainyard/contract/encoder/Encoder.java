@@ -62,6 +62,18 @@ public enum Encoder {
     return embeddingSize;
   }
 
+  /** The size of all its files. */
+  public long bytes() {
+    return files.stream().mapToLong(WeightsFile::bytes).sum();
+  }
+
+  /** The SPDX name of the licence under which its publisher offers it. */
+  public String licence() {
+    return switch (this) {
+      case DINOV2_SMALL, RESNET18, MINILM, MULTILINGUAL_MINILM -> "Apache-2.0";
+    };
+  }
+
   /** The weights first, then the tokenizer if it has one. */
   public List<WeightsFile> files() {
     return files;

@@ -7,7 +7,9 @@ public enum BlobKind {
   /** The file of a trained model. Compression would not make it smaller. */
   MODEL(BlobCompression.NONE),
   /** The saved state of a run. */
-  CHECKPOINT(BlobCompression.NONE);
+  CHECKPOINT(BlobCompression.NONE),
+  /** A file of a pretrained encoder. */
+  WEIGHTS(BlobCompression.NONE);
 
   private final BlobCompression codec;
 

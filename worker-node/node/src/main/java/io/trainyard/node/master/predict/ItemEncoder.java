@@ -3,22 +3,22 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.node.service.Predictor.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the items of one request to the numbers that a network receives, as in its training. Not
+ * Converts the items of one request to numbers and texts, as for the training of the model. Not
  * thread-safe.
  */
 interface ItemEncoder {
   /**
-   * The numbers that a network receives for an item.
+   * An item as the dataset of the model would store it.
    *
    * @param picture how a picture was converted; null for other items
    */
-  @SuppressWarnings("ArrayRecordComponent")
-  record EncodedItem(float[] numbers, @Nullable PictureUse picture) {}
+  record EncodedItem(ItemContent content, @Nullable PictureUse picture) {}
 
   /** How the model's items are made; null if it takes only their numbers. */
   @Nullable Preparation preparation();

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.model.TrainedModel;
@@ -46,16 +47,19 @@ final class PictureItemEncoder implements ItemEncoder {
     if (item instanceof Item.Picture picture) {
       return decode(picture);
     }
-    return new EncodedItem(
-        TrainedModel.numbers(bytes(((Item.Values) item).values())), /* picture= */ null);
+    return new EncodedItem(content(bytes(((Item.Values) item).values())), /* picture= */ null);
   }
 
   private EncodedItem decode(Item.Picture picture) {
     synchronized (DECODING) {
       PredictionItem made =
           PredictionItem.of(picture.file(), shape, preparation, picture.invert(), picture.fit());
-      return new EncodedItem(TrainedModel.numbers(made.item()), made.use());
+      return new EncodedItem(content(made.item()), made.use());
     }
+  }
+
+  private static ItemContent content(byte[] pixels) {
+    return ItemContent.of(TrainedModel.numbers(pixels));
   }
 
   private byte[] bytes(List<@Nullable Object> values) {

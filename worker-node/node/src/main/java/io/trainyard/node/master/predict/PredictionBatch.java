@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class PredictionBatch {
     this.receiver = receiver;
   }
 
-  /** Either the numbers of an item or the reason why it has none. */
+  /** Either the content of an item or the reason why it has none. */
   private record Entry(
       String name, List<String> cells, @Nullable EncodedItem item, @Nullable String error) {}
 
@@ -61,13 +62,14 @@ final class PredictionBatch {
 
   /** Hands on the predictions for all items that were added. */
   void flush() throws IOException {
-    List<float[]> numbers =
+    List<ItemContent> contents =
         entries.stream()
             .map(Entry::item)
             .filter(Objects::nonNull)
-            .map(EncodedItem::numbers)
+            .map(EncodedItem::content)
             .toList();
-    float[][] probabilities = numbers.isEmpty() ? new float[0][] : networks.predict(model, numbers);
+    float[][] probabilities =
+        contents.isEmpty() ? new float[0][] : networks.predict(model, contents);
     int next = 0;
     for (Entry entry : entries) {
       boolean valid = entry.item() != null;

@@ -64,7 +64,7 @@ public final class PredictionService implements Predictor {
     ItemEncoder encoder = encoders.of(open.provenance());
     encoder.checkKind(item.getClass());
     EncodedItem encoded = encoder.encode(item);
-    float[] probabilities = networks.predict(open, List.of(encoded.numbers()))[0];
+    float[] probabilities = networks.predict(open, List.of(encoded.content()))[0];
     ItemPrediction prediction =
         new ItemPrediction(
             "1",

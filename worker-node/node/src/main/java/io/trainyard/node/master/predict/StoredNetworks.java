@@ -2,6 +2,7 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.runtime.NativesMissingException;
 import java.io.IOException;
@@ -48,12 +49,13 @@ final class StoredNetworks {
         });
   }
 
-  /**
-   * Returns the probability of each class for each item.
-   *
-   * @param items the numbers that the network receives
-   */
-  float[][] predict(OpenModel model, List<float[]> items) {
+  /** Returns the probability of each class for each item. */
+  float[][] predict(OpenModel model, List<ItemContent> items) {
+    return classify(model, items.stream().map(ItemContent::numbers).toList());
+  }
+
+  /** The same for the numbers that the network receives. */
+  float[][] classify(OpenModel model, List<float[]> items) {
     return onMathsThread(
         () ->
             // Predictions with other models may have removed it from memory.

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.node.service.Predictor.Item;
@@ -47,7 +48,7 @@ final class TableItemEncoder implements ItemEncoder {
   public EncodedItem encode(Item item) {
     Map<String, @Nullable Object> cells =
         item instanceof Item.Row row ? known(row) : byName(((Item.Values) item).values());
-    return new EncodedItem(rows.encode(cells), /* picture= */ null);
+    return new EncodedItem(ItemContent.of(rows.encode(cells)), /* picture= */ null);
   }
 
   /** Rejects a row without any of the columns, because every answer to it would be the same. */

@@ -1,6 +1,7 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.data.table.TableRows;
@@ -30,7 +31,7 @@ record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparati
         batch.add(
             Long.toString(number),
             List.copyOf(cells.values()),
-            () -> new EncodedItem(encoder.encode(cells), /* picture= */ null));
+            () -> new EncodedItem(ItemContent.of(encoder.encode(cells)), /* picture= */ null));
       }
       batch.flush();
       List<String> notes = new ArrayList<>(encoder.notes());

@@ -55,7 +55,7 @@ final class TestItemFinder {
       return;
     }
     float[][] answers =
-        networks.predict(
+        networks.classify(
             model, IntStream.of(items).mapToObj(item -> numbers(chunk.item(item))).toList());
     for (int i = 0; i < items.length && found.size() < MAX_ITEMS; i++) {
       int answer = ClassRanking.best(answers[i], model.provenance().labels(), 1).get(0).index();

@@ -1,0 +1,43 @@
+package io.trainyard.node.service;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.TrainyardException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The weights of the pretrained encoders in the cluster. Blocking; thread-safe. */
+public interface Encoders {
+  /** All encoders, in the order of {@link Encoder}. */
+  List<EncoderView> list();
+
+  EncoderView find(Encoder encoder);
+
+  /**
+   * Starts to fetch the weights, unless they are stored or on their way, and returns at once.
+   *
+   * @param folder the only place to take them from, on the master's computer. Without it, they come
+   *     from the folder in TRAINYARD_WEIGHTS_DIR, the local cache or the hub
+   */
+  EncoderView fetch(Encoder encoder, Optional<Path> folder);
+
+  /** Ends the fetch, if there is one. The runs that wait for it fail. */
+  EncoderView cancel(Encoder encoder);
+
+  /**
+   * Why the weights cannot be had, as a sentence; empty if they are stored or can probably be
+   * fetched. Takes a few seconds at most, and starts no fetch.
+   */
+  Optional<String> whyUnavailable(Encoder encoder);
+
+  /**
+   * Writes a stored file.
+   *
+   * @throws TrainyardException NOT_READY, before the first byte, if it is not stored
+   */
+  void copyTo(WeightsFile file, OutputStream out) throws IOException;
+}

@@ -1,0 +1,47 @@
+package io.trainyard.node.weights;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.node.store.BlobContent;
+import io.trainyard.node.store.BlobKind;
+import io.trainyard.node.store.BlobStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps each file of an encoder as a blob, whose id is the pinned hash. */
+public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
+  /** Weights stay for good: a cluster without a network could not get them again. */
+  public static Set<String> referenced() {
+    return Stream.of(Encoder.values())
+        .flatMap(encoder -> encoder.files().stream())
+        .map(WeightsFile::sha256)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean has(WeightsFile file) {
+    return blobs.find(file.sha256()).filter(blob -> !blob.isDamaged()).isPresent();
+  }
+
+  @Override
+  public boolean copyTo(WeightsFile file, OutputStream out) throws IOException {
+    return has(file) && blobs.copyTo(file.sha256(), out);
+  }
+
+  @Override
+  public void put(WeightsFile file, BlobContent content) throws IOException {
+    Map<String, String> origin = Map.of("repository", file.repository(), "file", file.name());
+    try {
+      if (!blobs.putVerified(BlobKind.WEIGHTS, content, origin).id().equals(file.sha256())) {
+        throw new IOException(file.name() + " has changed while it was stored");
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+}
