@@ -3,10 +3,12 @@ package io.trainyard.contract.dataset;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a row of a table becomes an item: the numbers of its inputs, one after the other.
+ * How a row of a table becomes an item: the numbers of its inputs, one after the other, then a
+ * number for the length of each text, then the texts.
  *
  * @param inputs the columns that the network learns from, in the order of the table
  * @param columns names of all columns, in the order of the table; without a header their numbers,
@@ -62,13 +64,21 @@ public record TablePreparation(
 
   /** How many numbers an item has. */
   public int itemSize() {
-    return inputs.stream().mapToInt(InputColumn::size).sum();
+    return inputs.stream().mapToInt(InputColumn::size).sum() + texts.size();
+  }
+
+  /** The names of all columns that the network learns from: the inputs, then the texts. */
+  public List<String> learnedColumns() {
+    return Stream.concat(
+            inputs.stream().map(InputColumn::name), texts.stream().map(TextColumn::name))
+        .toList();
   }
 
   /** A feature for each number of an item. */
   public List<Feature> features() {
     List<Feature> features = new ArrayList<>();
     inputs.forEach(input -> features.addAll(input.features()));
+    texts.forEach(text -> features.add(text.lengthFeature()));
     return features;
   }
 }

@@ -2,10 +2,11 @@ package io.trainyard.data.item;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
- * A validated raw chunk: whole items, each a two-byte label followed by its numbers. Thread-safe as
- * long as nobody changes the array, which is not copied.
+ * A validated raw chunk: whole items, each a two-byte label followed by its numbers and its texts.
+ * Thread-safe as long as nobody changes the array, which is not copied.
  */
 public final class Chunk {
   private static final float BYTE_SCALE = 1f / 255f;
@@ -13,13 +14,17 @@ public final class Chunk {
   private final byte[] raw;
   private final NumberFormat format;
   private final int itemBytes;
+  private final TextSlots texts;
+  private final int recordBytes;
   private final int items;
 
-  Chunk(byte[] raw, NumberFormat format, int itemSize) {
+  Chunk(byte[] raw, NumberFormat format, int itemSize, TextSlots texts) {
     this.raw = raw;
     this.format = format;
     this.itemBytes = itemSize * format.bytes();
-    this.items = raw.length / (ChunkSize.LABEL_BYTES + itemBytes);
+    this.texts = texts;
+    this.recordBytes = ChunkSize.LABEL_BYTES + itemBytes + texts.bytes();
+    this.items = raw.length / recordBytes;
   }
 
   public int items() {
@@ -31,7 +36,7 @@ public final class Chunk {
     return (raw[at] & 0xFF) << 8 | (raw[at + 1] & 0xFF);
   }
 
-  /** Returns a copy of an item's bytes. */
+  /** Returns a copy of the bytes of an item's numbers. */
   public ByteBuffer item(int index) {
     byte[] copy = new byte[itemBytes];
     System.arraycopy(raw, start(index) + ChunkSize.LABEL_BYTES, copy, 0, itemBytes);
@@ -46,7 +51,12 @@ public final class Chunk {
     } else {
       copyBytes(index, numbers);
     }
-    return ItemContent.of(numbers);
+    return new ItemContent(numbers, texts(index));
+  }
+
+  /** The texts of an item, one for each text column of a table. */
+  public List<String> texts(int index) {
+    return texts.read(raw, start(index) + ChunkSize.LABEL_BYTES + itemBytes);
   }
 
   /** The live array. */
@@ -56,8 +66,7 @@ public final class Chunk {
 
   /** A chunk of the same layout with one item, which its owner fills through {@link #raw}. */
   Chunk bufferForOneItem() {
-    return new Chunk(
-        new byte[ChunkSize.LABEL_BYTES + itemBytes], format, itemBytes / format.bytes());
+    return new Chunk(new byte[recordBytes], format, itemBytes / format.bytes(), texts);
   }
 
   /**
@@ -97,6 +106,6 @@ public final class Chunk {
     if (index < 0 || index >= items) {
       throw new IndexOutOfBoundsException("item " + index + " of " + items);
     }
-    return index * (ChunkSize.LABEL_BYTES + itemBytes);
+    return index * recordBytes;
   }
 }

@@ -7,12 +7,13 @@ import java.util.PrimitiveIterator;
 
 /**
  * The uncompressed layout of chunks: consecutive items, each a two-byte big-endian label followed
- * by its numbers. A chunk holds as many whole items as fit into {@value ChunkSize#MAX_BYTES} bytes;
- * only the last one of a split is smaller.
+ * by its numbers and its {@link TextSlots}. A chunk holds as many whole items as fit into {@value
+ * ChunkSize#MAX_BYTES} bytes; only the last one of a split is smaller.
  */
 public final class ChunkCodec {
   private final ItemShape shape;
   private final NumberFormat format;
+  private final TextSlots texts;
   private final int classes;
   private final int chunkBytes;
 
@@ -25,15 +26,24 @@ public final class ChunkCodec {
     this(shape, format, classes, ChunkSize.MAX_BYTES);
   }
 
+  public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, int classes) {
+    this(shape, format, texts, classes, ChunkSize.MAX_BYTES);
+  }
+
   /** With another chunk size, so that tests can make many chunks from few items. */
   ChunkCodec(ItemShape shape, NumberFormat format, int classes, int chunkBytes) {
-    long itemBytes = (long) shape.size() * format.bytes();
+    this(shape, format, TextSlots.NONE, classes, chunkBytes);
+  }
+
+  ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, int classes, int chunkBytes) {
+    long itemBytes = (long) shape.size() * format.bytes() + texts.bytes();
     if (itemBytes > chunkBytes - ChunkSize.LABEL_BYTES) {
       throw new IllegalArgumentException(
           "an item of " + itemBytes + " bytes does not fit into a chunk of " + chunkBytes);
     }
     this.shape = shape;
     this.format = format;
+    this.texts = texts;
     this.classes = classes;
     this.chunkBytes = chunkBytes;
   }
@@ -93,7 +103,7 @@ public final class ChunkCodec {
       throw new CorruptChunkException(
           "a chunk of " + raw.length + " bytes is not a whole number of items of " + shape);
     }
-    Chunk chunk = new Chunk(raw, format, shape.size());
+    Chunk chunk = new Chunk(raw, format, shape.size(), texts);
     for (int i = 0; i < chunk.items(); i++) {
       if (chunk.label(i) >= classes) {
         throw new CorruptChunkException(
@@ -104,6 +114,6 @@ public final class ChunkCodec {
   }
 
   private int recordBytes() {
-    return ChunkSize.LABEL_BYTES + shape.size() * format.bytes();
+    return ChunkSize.LABEL_BYTES + shape.size() * format.bytes() + texts.bytes();
   }
 }

@@ -15,9 +15,14 @@ public interface IndexedItems {
     return NumberFormat.BYTE;
   }
 
+  /** The texts behind an item's numbers. */
+  default TextSlots texts() {
+    return TextSlots.NONE;
+  }
+
   /** The size of an item in bytes. */
   default int itemBytes() {
-    return itemShape().size() * format().bytes();
+    return itemShape().size() * format().bytes() + texts().bytes();
   }
 
   /** The number of classes; all labels are below it. */

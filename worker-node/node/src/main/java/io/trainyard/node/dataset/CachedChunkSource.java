@@ -8,6 +8,7 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.CachedBlob;
 import io.trainyard.node.store.Checksums;
@@ -44,7 +45,10 @@ final class CachedChunkSource implements ChunkSource {
 
   static ChunkCodec codecOf(DatasetManifest manifest) {
     return new ChunkCodec(
-        new ItemShape(manifest.itemShape()), manifest.numberFormat(), manifest.classes());
+        new ItemShape(manifest.itemShape()),
+        manifest.numberFormat(),
+        TextSlots.of(manifest.preparation()),
+        manifest.classes());
   }
 
   @Override

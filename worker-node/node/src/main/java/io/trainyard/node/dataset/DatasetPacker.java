@@ -93,7 +93,8 @@ final class DatasetPacker {
         items.items()
             + input.validation().map(IndexedItems::items).orElse(0L)
             + input.test().map(IndexedItems::items).orElse(0L);
-    ChunkCodec codec = new ChunkCodec(items.itemShape(), items.format(), items.classes());
+    ChunkCodec codec =
+        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.classes());
     SplitPacker packer = new SplitPacker(codec, writer, packed -> progress.stored(packed, all));
     if (input.validation().isPresent()) {
       packer.add(items, trainingIndices(input, splits));
