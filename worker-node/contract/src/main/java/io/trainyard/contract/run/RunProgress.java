@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param imagesPerSecond training speed over recent iterations
  * @param workers the workers that learn the run together; null if it is only one
  * @param workerLimit why one worker learns the run although more were requested, else null
+ * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunProgress(
@@ -25,7 +26,35 @@ public record RunProgress(
     @Nullable Double loss,
     @Nullable Double imagesPerSecond,
     @Nullable RunWorkers workers,
-    @Nullable CodedReason workerLimit) {
+    @Nullable CodedReason workerLimit,
+    @Nullable EncodingProgress encoding) {
+  /** The progress of a run that is not encoding its dataset. */
+  public RunProgress(
+      String runId,
+      int attempt,
+      Phase phase,
+      int epoch,
+      int epochs,
+      long iteration,
+      long totalIterations,
+      @Nullable Double loss,
+      @Nullable Double imagesPerSecond,
+      @Nullable RunWorkers workers,
+      @Nullable CodedReason workerLimit) {
+    this(
+        runId,
+        attempt,
+        phase,
+        epoch,
+        epochs,
+        iteration,
+        totalIterations,
+        loss,
+        imagesPerSecond,
+        workers,
+        workerLimit,
+        null);
+  }
 
   /** The progress of a run with as many workers as requested. */
   public RunProgress(
@@ -75,6 +104,23 @@ public record RunProgress(
         loss,
         imagesPerSecond,
         null);
+  }
+
+  /** The same progress while the dataset is encoded. */
+  public RunProgress withEncoding(EncodingProgress encoded) {
+    return new RunProgress(
+        runId,
+        attempt,
+        phase,
+        epoch,
+        epochs,
+        iteration,
+        totalIterations,
+        loss,
+        imagesPerSecond,
+        workers,
+        workerLimit,
+        encoded);
   }
 
   /** The phases of an attempt. */

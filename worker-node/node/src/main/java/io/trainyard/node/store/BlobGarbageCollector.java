@@ -28,6 +28,7 @@ public final class BlobGarbageCollector {
 
   private final BlobTable blobTable;
   private final BlobPartTable partTable;
+  private final EmbeddingTable embeddings;
   private final List<Supplier<Set<String>>> references;
   private final BlobRetention retention;
   private final Clock clock;
@@ -48,6 +49,7 @@ public final class BlobGarbageCollector {
       MeterRegistry meters) {
     this.blobTable = blobs.blobTable();
     this.partTable = blobs.partTable();
+    this.embeddings = blobs.embeddings();
     this.references = List.copyOf(references);
     this.retention = retention;
     this.clock = clock;
@@ -80,10 +82,16 @@ public final class BlobGarbageCollector {
 
   private void collectAll() {
     Instant now = clock.instant();
-    List<String> withParts = runs++ % PARTS_SCAN_EVERY == 0 ? partTable.ids() : List.of();
+    boolean scan = runs++ % PARTS_SCAN_EVERY == 0;
+    List<String> withParts = scan ? partTable.ids() : List.of();
+    List<String> withEmbeddings = scan ? embeddings.chunkIds() : List.of();
     List<TimestampedBlobRecord> blobs = blobTable.allWithQuorum();
     GarbageCollectionPlan plan = collect(blobs, now);
-    deletePartsWithoutRecord(withParts, blobs, now);
+    Set<String> recorded = new HashSet<>();
+    blobs.forEach(version -> recorded.add(version.blob().id()));
+    deletePartsWithoutRecord(withParts, recorded, now);
+    // A worker can finish a job just after its chunk was deleted.
+    withEmbeddings.stream().filter(id -> !recorded.contains(id)).forEach(embeddings::delete);
     if (!plan.mark().isEmpty() || !plan.delete().isEmpty()) {
       log.atInfo()
           .addKeyValue("blobs", blobs.size())
@@ -145,16 +153,16 @@ public final class BlobGarbageCollector {
     long until = current.get().timestampAt(current.get().unreferencedSince().orElseThrow()) + 1;
     blobTable.deleteWrittenUntil(id, until);
     partTable.deleteWrittenUntil(id, until);
+    if (version.blob().kind() == BlobKind.CHUNK) {
+      embeddings.delete(id);
+    }
     deletedCounter.increment();
   }
 
   /** Deletes what a put() left if it ended after writing parts and before writing the record. */
-  private void deletePartsWithoutRecord(
-      List<String> withParts, List<TimestampedBlobRecord> blobs, Instant now) {
-    Set<String> rows = new HashSet<>();
-    blobs.forEach(version -> rows.add(version.blob().id()));
+  private void deletePartsWithoutRecord(List<String> withParts, Set<String> recorded, Instant now) {
     for (String id : withParts) {
-      if (!rows.contains(id)) {
+      if (!recorded.contains(id)) {
         long newest = partTable.newestWriteTime(id);
         if (newest
             < TimestampedBlobRecord.toMicros(now.minus(BlobRetention.USUAL.untilDeletion()))) {

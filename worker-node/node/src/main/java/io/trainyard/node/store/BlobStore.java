@@ -32,6 +32,7 @@ public final class BlobStore {
   private final CassandraSession session;
   private final BlobTable blobTable;
   private final BlobPartTable partTable;
+  private final EmbeddingTable embeddings;
   private final DamagedBlobRepair repair;
   private final BlobReader reader;
   private final RepairMarks repairMarks;
@@ -43,6 +44,7 @@ public final class BlobStore {
     this.session = session;
     this.blobTable = new BlobTable(session);
     this.partTable = new BlobPartTable(session);
+    this.embeddings = new EmbeddingTable(session);
     this.repairMarks = new RepairMarks(session);
     LostBlobRecorder lostBlobs = new LostBlobRecorder(blobTable, repairMarks, clock);
     this.repair = new DamagedBlobRepair(partTable, lostBlobs::recordLoss, meters);
@@ -291,6 +293,11 @@ public final class BlobStore {
     }
   }
 
+  /** The embeddings of the chunks, which are deleted with them. */
+  public EmbeddingTable embeddings() {
+    return embeddings;
+  }
+
   /** For garbage collection and repair. */
   BlobTable blobTable() {
     return blobTable;
@@ -304,5 +311,6 @@ public final class BlobStore {
   public void remove(String id) {
     CassandraSession.await(blobTable.delete(id));
     CassandraSession.await(partTable.delete(id));
+    embeddings.delete(id);
   }
 }

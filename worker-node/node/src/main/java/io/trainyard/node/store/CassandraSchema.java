@@ -68,6 +68,10 @@ final class CassandraSchema {
         "(yard text, id text, name text, description text, sources set<text>, PRIMARY KEY (yard,"
             + " id))");
     tables.put(
+        "embeddings",
+        "(chunk_id text, embedding text, first_item int, items int, worker text, bytes blob,"
+            + " crc32c int, PRIMARY KEY (chunk_id, embedding, first_item, items))");
+    tables.put(
         "run_metrics",
         "(run_id text, attempt int, sequence bigint, point text,"
             + " PRIMARY KEY (run_id, attempt, sequence))");
@@ -178,7 +182,7 @@ final class CassandraSchema {
         switch (table) {
           case "run_logs" ->
               " AND CLUSTERING ORDER BY (attempt DESC, sequence DESC, node_id ASC, at ASC)";
-          case "blobs" -> BLOB_OPTIONS;
+          case "blobs", "embeddings" -> BLOB_OPTIONS;
           case BlobCompaction.TABLE -> BLOB_OPTIONS + " AND " + BlobCompaction.OPTION;
           default -> "";
         };

@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
@@ -88,6 +89,11 @@ final class RunReporter {
         was.totalIterations(),
         was.loss(),
         was.imagesPerSecond());
+  }
+
+  /** Shown until the attempt enters a phase. */
+  void encoding(EncodingProgress encoded) {
+    progress = progress.withEncoding(encoded);
   }
 
   private void show(

@@ -1,0 +1,48 @@
+package io.trainyard.node.embedding;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.node.dataset.SplitChunks;
+import io.trainyard.node.store.Checksums;
+import io.trainyard.node.store.EmbeddingKey;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Consecutive items of one chunk, which one worker encodes and stores as one row.
+ *
+ * @param chunk the index of the chunk in its split
+ * @param position the index of the first item in its split
+ */
+public record EncodingJob(Split split, int chunk, long position, EmbeddingKey key) {
+  /** The jobs of a split, in the order of its items. */
+  public static List<EncodingJob> of(DatasetManifest manifest, Split split, Embedding embedding) {
+    SplitChunks chunks = SplitChunks.of(manifest, split);
+    List<String> ids = chunks.split().chunks();
+    String step = embedding.id();
+    int most = embedding.itemsPerJob();
+    List<EncodingJob> jobs = new ArrayList<>();
+    for (int chunk = 0; chunk < ids.size(); chunk++) {
+      for (int first = 0; first < chunks.items(chunk); first += most) {
+        int items = Math.min(most, chunks.items(chunk) - first);
+        long position = (long) chunk * chunks.itemsPerChunk() + first;
+        jobs.add(
+            new EncodingJob(
+                split, chunk, position, new EmbeddingKey(ids.get(chunk), step, first, items)));
+      }
+    }
+    return jobs;
+  }
+
+  public int items() {
+    return key.items();
+  }
+
+  /** The same for all jobs with the same result, also those of other runs. */
+  String name() {
+    String text = key.chunkId() + ":" + key.firstItem() + ":" + key.items() + ":" + key.embedding();
+    return Checksums.sha256(StandardCharsets.UTF_8.encode(text));
+  }
+}

@@ -1,0 +1,100 @@
+package io.trainyard.node.embedding;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.node.store.Checksums;
+import io.trainyard.node.store.EmbeddingTable;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The stored embeddings of one dataset by one encoder. The result of a job has the layout of a
+ * chunk of a table: a label and floats for each item. Blocking; safe for use by any thread.
+ */
+public final class StoredEmbeddings {
+  /** A row has up to 1 MB. */
+  private static final int ROWS_AT_ONCE = 8;
+
+  private final EmbeddingTable table;
+  private final DatasetManifest manifest;
+  private final Embedding embedding;
+  private final ChunkCodec codec;
+  private final int recordBytes;
+
+  /** What a job has computed, and on which worker. */
+  public record Result(String worker, Chunk items) {}
+
+  public StoredEmbeddings(EmbeddingTable table, DatasetManifest manifest, Embedding embedding) {
+    this.table = table;
+    this.manifest = manifest;
+    this.embedding = embedding;
+    this.codec =
+        new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, manifest.classes());
+    this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
+  }
+
+  /** The jobs of a split, in the order of its items. */
+  public List<EncodingJob> jobs(Split split) {
+    return EncodingJob.of(manifest, split, embedding);
+  }
+
+  /** The result of a job; empty if it is missing or damaged. */
+  public Optional<Result> read(EncodingJob job) {
+    return readTogether(List.of(job)).findFirst().orElseThrow();
+  }
+
+  /** The same for many jobs, in their order. Reads only a few ahead. */
+  public Stream<Optional<Result>> read(List<EncodingJob> jobs) {
+    return IntStream.iterate(0, from -> from < jobs.size(), from -> from + ROWS_AT_ONCE)
+        .mapToObj(from -> jobs.subList(from, Math.min(jobs.size(), from + ROWS_AT_ONCE)))
+        .flatMap(this::readTogether);
+  }
+
+  private Stream<Optional<Result>> readTogether(List<EncodingJob> jobs) {
+    List<Optional<EmbeddingTable.Entry>> rows =
+        table.read(jobs.stream().map(EncodingJob::key).toList());
+    return IntStream.range(0, jobs.size())
+        .mapToObj(
+            i ->
+                rows.get(i)
+                    .filter(row -> row.raw().remaining() == jobs.get(i).items() * recordBytes)
+                    .map(
+                        row ->
+                            new Result(row.worker(), codec.unpack(Checksums.toArray(row.raw())))));
+  }
+
+  /**
+   * Stores the result of a job.
+   *
+   * @param records a label and the embedding of each item
+   */
+  void write(EncodingJob job, String worker, byte[] records) {
+    table.write(job.key(), new EmbeddingTable.Entry(worker, ByteBuffer.wrap(records)));
+  }
+
+  DatasetManifest manifest() {
+    return manifest;
+  }
+
+  Embedding embedding() {
+    return embedding;
+  }
+
+  /** The layout of the encoded items. */
+  ChunkCodec codec() {
+    return codec;
+  }
+
+  /** The size of one encoded item with its label. */
+  int recordBytes() {
+    return recordBytes;
+  }
+}
