@@ -2,10 +2,26 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
+import java.util.List;
 
-/** The embedding of pictures of any size, grey or in colour. */
+/**
+ * The embedding of pictures of any size, grey or in colour. They keep their proportions, and their
+ * longer side is scaled to {@value #SIDE} pixels. The numbers of an embedding have a mean square of
+ * 1.
+ */
 public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Embedding {
+  private static final int SIDE = 224;
+  private static final int MIN_SIDE = 2 * Dinov2Graph.PATCH;
+
+  /** Of the colours in ImageNet, by which both encoders normalise. */
+  private static final float[] MEANS = {0.485f, 0.456f, 0.406f};
+
+  private static final float[] DEVIATIONS = {0.229f, 0.224f, 0.225f};
+
   @Override
   public int size() {
     return encoder.embeddingSize();
@@ -18,16 +34,81 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   @Override
   public int itemsPerJob() {
-    return encoder == Encoder.DINOV2_SMALL ? 12 : 36;
+    return isDinov2() ? 12 : 36;
   }
 
   @Override
   public double gigaflopsPerItem() {
-    return encoder == Encoder.DINOV2_SMALL ? 12.2 : 3.6;
+    return (isDinov2() ? 11.4 : 3.6) * scaled(0) * scaled(1) / (SIDE * SIDE);
   }
 
   @Override
   public Embedder open(WeightsSource weights) throws IOException {
-    throw new UnsupportedOperationException("SKELETON");
+    OnnxGraph graph = OnnxGraph.forEncoders();
+    SafetensorsFile file =
+        SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
+    String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
+    return new PictureEmbedder(
+        EncoderSession.open(file, add(file, pixels), size()), picture.size());
+  }
+
+  /**
+   * Adds the encoder with its weights to a graph from {@link OnnxGraph#forEncoders}.
+   *
+   * @param pixels the pictures, as floats from 0 to 1
+   * @return their embeddings
+   */
+  public String addTo(OnnxGraph graph, String pixels, WeightsSource weights) throws IOException {
+    return add(SafetensorsFile.containedIn(graph, weights.path(encoder.files().get(0))), pixels);
+  }
+
+  private String add(SafetensorsFile weights, String pixels) {
+    OnnxGraph graph = weights.graph();
+    EncoderLayers layers = new EncoderLayers(weights);
+    String rows =
+        layers.reshape(pixels, -1, picture.length(0), picture.length(1), picture.pictureChannels());
+    String resized = resized(graph, layers.transpose(rows, 0, 3, 1, 2));
+    // This also gives a grey picture three channels.
+    String centred = layers.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
+    String normal = layers.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
+    String embeddings =
+        isDinov2()
+            ? new Dinov2Graph(weights, scaled(0), scaled(1)).add(normal)
+            : new ResNetGraph(weights).add(normal);
+    return layers.withLength(embeddings, Math.sqrt(size()));
+  }
+
+  /** With Pillow's bicubic filter, which the publishers use. */
+  private String resized(OnnxGraph graph, String pictures) {
+    if (scaled(0) == picture.length(0) && scaled(1) == picture.length(1)) {
+      return pictures;
+    }
+    String items = graph.add("Shape", List.of(pictures), OnnxAttribute.of("end", 2));
+    String shape =
+        graph.add(
+            "Concat",
+            List.of(items, graph.integers(scaled(0), scaled(1))),
+            OnnxAttribute.of("axis", 0));
+    String resized =
+        graph.add(
+            "Resize",
+            List.of(pictures, "", "", shape),
+            OnnxAttribute.of("mode", "cubic"),
+            OnnxAttribute.of("antialias", 1),
+            OnnxAttribute.of("exclude_outside", 1),
+            OnnxAttribute.ofFloat("cubic_coeff_a", -0.5f));
+    return graph.add(
+        "Clip", List.of(resized, graph.floats(List.of(), 0), graph.floats(List.of(), 1)));
+  }
+
+  /** The length of a side as the encoder sees it. */
+  int scaled(int axis) {
+    int step = isDinov2() ? Dinov2Graph.PATCH : 1;
+    double share = (double) picture.length(axis) / Math.max(picture.length(0), picture.length(1));
+    return Math.max(MIN_SIDE, (int) Math.round(share * SIDE / step) * step);
+  }
+
+  private boolean isDinov2() {
+    return encoder == Encoder.DINOV2_SMALL;
   }
 }

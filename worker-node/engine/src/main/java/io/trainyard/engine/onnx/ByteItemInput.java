@@ -1,6 +1,9 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.List;
 

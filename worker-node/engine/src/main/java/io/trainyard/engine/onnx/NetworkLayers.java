@@ -1,5 +1,7 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
 import java.nio.ByteBuffer;
 import java.util.List;
 import onnx.Onnx.AttributeProto;

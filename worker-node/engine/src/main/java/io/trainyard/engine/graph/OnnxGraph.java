@@ -1,4 +1,4 @@
-package io.trainyard.engine.onnx;
+package io.trainyard.engine.graph;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,11 +20,10 @@ import org.nd4j.shade.protobuf.ByteString;
  * Builds an ONNX graph: nodes that compute tensors from inputs and constants. Tensors are referred
  * to by name; each method returns the name of the tensor that it adds.
  */
-final class OnnxGraph {
-  /** Versions that ONNX Runtime 1.8 and later know. */
-  private static final int FORMAT = 7;
+public final class OnnxGraph {
+  /** In the shape of an input: a length that the caller chooses. */
+  public static final int ANY_LENGTH = -1;
 
-  private static final int OPERATORS = 13;
   private static final int ML_OPERATORS = 2;
   private static final String ML = "ai.onnx.ml";
   private static final Set<String> OF_ML = Set.of("LabelEncoder");
@@ -33,19 +32,37 @@ final class OnnxGraph {
   private final Set<String> names = new HashSet<>();
   private final Map<String, Integer> repetitions = new HashMap<>();
 
+  private final int format;
+  private final int operators;
+
+  /** A graph in versions that ONNX Runtime 1.8 and later know. */
+  public OnnxGraph() {
+    this(7, 13);
+  }
+
+  private OnnxGraph(int format, int operators) {
+    this.format = format;
+    this.operators = operators;
+  }
+
+  /** A graph with layer normalisation and smooth resizing, for ONNX Runtime 1.16 and later. */
+  public static OnnxGraph forEncoders() {
+    return new OnnxGraph(8, 18);
+  }
+
   /**
    * Adds an input, whose first dimension is the number of items.
    *
    * @param shape the other dimensions
    */
-  String input(String name, TensorType type, List<Integer> shape) {
+  public String input(String name, TensorType type, List<Integer> shape) {
     String own = unique(name);
     graph.addInput(value(own, type, shape));
     return own;
   }
 
   /** Makes a tensor an output with the given name, which is changed if an input has it. */
-  String output(String name, String tensor, TensorType type, List<Integer> shape) {
+  public String output(String name, String tensor, TensorType type, List<Integer> shape) {
     String own = unique(name);
     addNode("Identity", List.of(tensor), List.of(own));
     graph.addOutput(value(own, type, shape));
@@ -53,14 +70,15 @@ final class OnnxGraph {
   }
 
   /** Adds a node with one output. */
-  String add(String operator, List<String> inputs, AttributeProto... attributes) {
+  public String add(String operator, List<String> inputs, AttributeProto... attributes) {
     String output = unique(operator);
     addNode(operator, inputs, List.of(output), attributes);
     return output;
   }
 
   /** Adds a node whose first output is not needed, and returns the second one. */
-  String addForSecondOutput(String operator, List<String> inputs, AttributeProto... attributes) {
+  public String addForSecondOutput(
+      String operator, List<String> inputs, AttributeProto... attributes) {
     String output = unique(operator);
     addNode(operator, inputs, List.of("", output), attributes);
     return output;
@@ -76,29 +94,38 @@ final class OnnxGraph {
   }
 
   /** Adds floats that are little-endian already, without copying them. */
-  String floats(List<Integer> shape, ByteString values) {
+  public String floats(List<Integer> shape, ByteString values) {
     return constant(TensorType.FLOAT, shape, values);
   }
 
-  String floats(List<Integer> shape, float... values) {
+  public String floats(List<Integer> shape, float... values) {
     byte[] bytes = new byte[values.length * Float.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(values);
     return floats(shape, ByteString.copyFrom(bytes));
   }
 
-  String doubles(double... values) {
+  /** Adds floats that stay in another file, which is named without its folder. */
+  public String floatsInFile(List<Integer> shape, String file, long offset, long bytes) {
+    TensorProto.Builder tensor = addConstant(TensorType.FLOAT, shape);
+    tensor.addExternalDataBuilder().setKey("location").setValue(file);
+    tensor.addExternalDataBuilder().setKey("offset").setValue(Long.toString(offset));
+    tensor.addExternalDataBuilder().setKey("length").setValue(Long.toString(bytes));
+    return tensor.setDataLocation(TensorProto.DataLocation.EXTERNAL).getName();
+  }
+
+  public String doubles(double... values) {
     byte[] bytes = new byte[values.length * Double.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asDoubleBuffer().put(values);
     return constant(TensorType.DOUBLE, List.of(values.length), ByteString.copyFrom(bytes));
   }
 
-  String integers(long... values) {
+  public String integers(long... values) {
     byte[] bytes = new byte[values.length * Long.BYTES];
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(values);
     return constant(TensorType.INT64, List.of(values.length), ByteString.copyFrom(bytes));
   }
 
-  String texts(List<String> values) {
+  public String texts(List<String> values) {
     TensorProto.Builder tensor = addConstant(TensorType.STRING, List.of(values.size()));
     values.forEach(value -> tensor.addStringData(ByteString.copyFromUtf8(value)));
     return tensor.getName();
@@ -117,7 +144,13 @@ final class OnnxGraph {
   private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
     TensorShapeProto.Builder dimensions = TensorShapeProto.newBuilder();
     dimensions.addDimBuilder().setDimParam("items");
-    shape.forEach(length -> dimensions.addDimBuilder().setDimValue(length));
+    for (int length : shape) {
+      if (length == ANY_LENGTH) {
+        dimensions.addDimBuilder().setDimParam("length of " + name);
+      } else {
+        dimensions.addDimBuilder().setDimValue(length);
+      }
+    }
     ValueInfoProto.Builder value = ValueInfoProto.newBuilder().setName(name);
     value.getTypeBuilder().getTensorTypeBuilder().setElemType(type.number()).setShape(dimensions);
     return value.build();
@@ -133,9 +166,9 @@ final class OnnxGraph {
   }
 
   /** Returns the complete file. */
-  ModelProto toModel(String version, Map<String, String> metadata) {
-    ModelProto.Builder model = ModelProto.newBuilder().setIrVersion(FORMAT).setGraph(graph);
-    model.addOpsetImportBuilder().setVersion(OPERATORS);
+  public ModelProto toModel(String version, Map<String, String> metadata) {
+    ModelProto.Builder model = ModelProto.newBuilder().setIrVersion(format).setGraph(graph);
+    model.addOpsetImportBuilder().setVersion(operators);
     model.addOpsetImportBuilder().setDomain(ML).setVersion(ML_OPERATORS);
     metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
     return model.setProducerName("Trainyard").setProducerVersion(version).build();

@@ -1,9 +1,9 @@
-package io.trainyard.engine.onnx;
+package io.trainyard.engine.graph;
 
 import onnx.Onnx.TensorProto.DataType;
 
 /** The types of numbers and texts in a tensor, with their numbers in ONNX. */
-enum TensorType {
+public enum TensorType {
   FLOAT(DataType.FLOAT_VALUE),
   UINT8(DataType.UINT8_VALUE),
   INT64(DataType.INT64_VALUE),
@@ -16,7 +16,7 @@ enum TensorType {
     this.number = number;
   }
 
-  int number() {
+  public int number() {
     return number;
   }
 }

@@ -1,0 +1,96 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the layers that encoders share to a graph. Layers are named as in the file of weights, and a
+ * transformer's state has one row for each token of each item.
+ */
+final class EncoderLayers {
+  private final OnnxGraph graph;
+  private final SafetensorsFile weights;
+
+  EncoderLayers(SafetensorsFile weights) {
+    this.graph = weights.graph();
+    this.weights = weights;
+  }
+
+  String apply(String operator, String... inputs) {
+    return graph.add(operator, List.of(inputs));
+  }
+
+  String number(double value) {
+    return graph.floats(List.of(), (float) value);
+  }
+
+  String reshape(String tensor, long... shape) {
+    return apply("Reshape", tensor, graph.integers(shape));
+  }
+
+  String transpose(String tensor, long... axes) {
+    return graph.add("Transpose", List.of(tensor), OnnxAttribute.of("perm", axes));
+  }
+
+  String slice(String tensor, int axis, int from, int to) {
+    return apply("Slice", tensor, graph.integers(from), graph.integers(to), graph.integers(axis));
+  }
+
+  String concat(int axis, String... tensors) {
+    return graph.add("Concat", List.of(tensors), OnnxAttribute.of("axis", axis));
+  }
+
+  String linear(String layer, String rows) {
+    return graph.add("Gemm", withWeights(layer, rows), OnnxAttribute.of("transB", 1));
+  }
+
+  String layerNorm(String layer, String rows, float epsilon) {
+    return graph.add(
+        "LayerNormalization", withWeights(layer, rows), OnnxAttribute.ofFloat("epsilon", epsilon));
+  }
+
+  List<String> withWeights(String layer, String input) {
+    return List.of(input, weights.tensor(layer + ".weight"), weights.tensor(layer + ".bias"));
+  }
+
+  /** In the order of operations that ONNX Runtime fuses into one. */
+  String gelu(String rows) {
+    String erf = apply("Erf", apply("Div", rows, number(Math.sqrt(2))));
+    return apply("Mul", apply("Mul", rows, apply("Add", erf, number(1))), number(0.5));
+  }
+
+  /**
+   * Rows of tokens on one side of an attention layer.
+   *
+   * @param shape a tensor with the numbers of items, tokens, heads, and numbers in a head
+   */
+  record Tokens(String rows, String shape) {}
+
+  /**
+   * Returns a row for each of the asking tokens.
+   *
+   * @param bias added to the scores of each item's tokens
+   */
+  String attention(String layer, int heads, Tokens asking, Tokens all, @Nullable String bias) {
+    int width = weights.shape(layer + ".query.bias").get(0);
+    String queries = transpose(inHeads(layer + ".query", asking), 0, 2, 1, 3);
+    String keys = transpose(inHeads(layer + ".key", all), 0, 2, 3, 1);
+    String values = transpose(inHeads(layer + ".value", all), 0, 2, 1, 3);
+    String scale = number(Math.sqrt((double) heads / width));
+    String scores = apply("Mul", apply("MatMul", queries, keys), scale);
+    String shares = apply("Softmax", bias == null ? scores : apply("Add", scores, bias));
+    return reshape(transpose(apply("MatMul", shares, values), 0, 2, 1, 3), -1, width);
+  }
+
+  private String inHeads(String layer, Tokens tokens) {
+    return apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
+  }
+
+  /** Gives each row this length; a row of zeros stays. */
+  String withLength(String rows, double length) {
+    String own = apply("ReduceL2", rows, graph.integers(1));
+    return apply("Mul", apply("Div", rows, apply("Max", own, number(1e-12))), number(length));
+  }
+}

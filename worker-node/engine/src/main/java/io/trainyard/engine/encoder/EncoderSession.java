@@ -1,0 +1,100 @@
+package io.trainyard.engine.encoder;
+
+import ai.onnxruntime.OnnxTensor;
+import ai.onnxruntime.OrtEnvironment;
+import ai.onnxruntime.OrtException;
+import ai.onnxruntime.OrtLoggingLevel;
+import ai.onnxruntime.OrtSession;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.io.IOException;
+import java.nio.FloatBuffer;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a graph with one input and one output on the calling thread. Not thread-safe. */
+final class EncoderSession implements AutoCloseable {
+  private static final String INPUT = "input";
+
+  private final OrtEnvironment runtime;
+  private final OrtSession session;
+
+  private EncoderSession(OrtEnvironment runtime, OrtSession session) {
+    this.runtime = runtime;
+    this.session = session;
+  }
+
+  /** Adds the input to a graph that will be opened here. */
+  static String input(OnnxGraph graph, TensorType type, List<Integer> shape) {
+    return graph.input(INPUT, type, shape);
+  }
+
+  /**
+   * Loads the graph to which the weights were added.
+   *
+   * @param embeddings its tensor with a row of {@code size} floats for each item
+   */
+  static EncoderSession open(SafetensorsFile weights, String embeddings, int size)
+      throws IOException {
+    weights.graph().output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
+    byte[] model = weights.graph().toModel("", Map.of()).toByteArray();
+    OrtEnvironment runtime = runtime();
+    try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
+      runtime.setTelemetry(false);
+      // A worker is one core. With one thread, ONNX Runtime has no pool that could spin.
+      options.setIntraOpNumThreads(1);
+      options.setInterOpNumThreads(1);
+      // A plan of the memory would be kept for each shape of the input.
+      options.setMemoryPatternOptimization(false);
+      options.addConfigEntry(
+          "session.model_external_initializers_file_folder_path", weights.folder().toString());
+      return new EncoderSession(runtime, runtime.createSession(model, options));
+    } catch (OrtException e) {
+      throw new IOException("The encoder cannot be loaded: " + e.getMessage(), e);
+    }
+  }
+
+  private static OrtEnvironment runtime() {
+    try {
+      return OrtEnvironment.getEnvironment(OrtLoggingLevel.ORT_LOGGING_LEVEL_ERROR);
+    } catch (LinkageError e) {
+      throw new EncoderUnavailableException("ONNX Runtime", e);
+    }
+  }
+
+  float[][] run(FloatBuffer numbers, long... shape) {
+    return run(() -> OnnxTensor.createTensor(runtime, numbers, shape));
+  }
+
+  float[][] run(long[][] tokens) {
+    return run(() -> OnnxTensor.createTensor(runtime, tokens));
+  }
+
+  private float[][] run(Input input) {
+    try (OnnxTensor tensor = input.create();
+        OrtSession.Result result = session.run(Map.of(INPUT, tensor))) {
+      return (float[][]) result.get(0).getValue();
+    } catch (OrtException e) {
+      throw failure(e);
+    }
+  }
+
+  private interface Input {
+    OnnxTensor create() throws OrtException;
+  }
+
+  @Override
+  public void close() {
+    try {
+      session.close();
+    } catch (OrtException e) {
+      throw failure(e);
+    }
+  }
+
+  private static TrainyardException failure(OrtException e) {
+    return new TrainyardException(ErrorCode.INTERNAL, "The encoder failed: " + e.getMessage(), e);
+  }
+}

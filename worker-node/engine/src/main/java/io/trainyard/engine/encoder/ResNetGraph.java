@@ -1,0 +1,63 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A residual network of basic blocks. Its embedding is the mean of each of its last channels. */
+final class ResNetGraph {
+  private final SafetensorsFile weights;
+  private final OnnxGraph graph;
+  private final EncoderLayers layers;
+
+  ResNetGraph(SafetensorsFile weights) {
+    this.weights = weights;
+    this.graph = weights.graph();
+    this.layers = new EncoderLayers(weights);
+  }
+
+  /** Takes normalised pictures, channels first. */
+  String add(String pictures) {
+    String state =
+        graph.add(
+            "MaxPool",
+            List.of(layers.apply("Relu", convolution("conv1", "bn1", pictures, 2))),
+            OnnxAttribute.of("kernel_shape", new long[] {3, 3}),
+            OnnxAttribute.of("strides", new long[] {2, 2}),
+            OnnxAttribute.of("pads", new long[] {1, 1, 1, 1}));
+    for (int stage = 1; hasBlock(stage, 0); stage++) {
+      for (int block = 0; hasBlock(stage, block); block++) {
+        state = block("layer" + stage + "." + block + ".", state);
+      }
+    }
+    return layers.apply("Flatten", layers.apply("GlobalAveragePool", state));
+  }
+
+  private boolean hasBlock(int stage, int block) {
+    return weights.has("layer" + stage + "." + block + ".conv1.weight");
+  }
+
+  private String block(String name, String input) {
+    boolean halves = weights.has(name + "downsample.0.weight");
+    String first = convolution(name + "conv1", name + "bn1", input, halves ? 2 : 1);
+    String second = convolution(name + "conv2", name + "bn2", layers.apply("Relu", first), 1);
+    String shortcut =
+        halves ? convolution(name + "downsample.0", name + "downsample.1", input, 2) : input;
+    return layers.apply("Relu", layers.apply("Add", second, shortcut));
+  }
+
+  private String convolution(String layer, String norm, String input, int stride) {
+    int pad = weights.shape(layer + ".weight").get(2) / 2;
+    String convolved =
+        graph.add(
+            "Conv",
+            List.of(input, weights.tensor(layer + ".weight")),
+            OnnxAttribute.of("strides", new long[] {stride, stride}),
+            OnnxAttribute.of("pads", new long[] {pad, pad, pad, pad}));
+    List<String> inputs = new ArrayList<>(layers.withWeights(norm, convolved));
+    inputs.add(weights.tensor(norm + ".running_mean"));
+    inputs.add(weights.tensor(norm + ".running_var"));
+    return graph.add("BatchNormalization", inputs);
+  }
+}
