@@ -10,6 +10,7 @@ import io.trainyard.node.config.EffectiveConfig;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
+import io.trainyard.node.download.Downloader;
 import io.trainyard.node.http.WebServerStartException;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.ZstdLibraryInstaller;
@@ -30,6 +31,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) throws InterruptedException {
+    Downloader.allowProxyPasswords();
     NodeConfig config;
     try {
       NodeFlags flags = NodeFlags.parse(arguments);

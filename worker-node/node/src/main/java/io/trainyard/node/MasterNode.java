@@ -18,12 +18,14 @@ import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
 import io.trainyard.node.master.SubmissionService;
+import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.master.WorkerService;
 import io.trainyard.node.messaging.HeartbeatReader;
 import io.trainyard.node.messaging.KafkaRecordSender;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.time.SystemScheduler;
+import io.trainyard.node.weights.WeightsService;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -72,7 +74,8 @@ final class MasterNode {
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     stores.startMaintenance(datasets);
-    MasterCore core = core(datasets);
+    WeightsService encoders = stores.encoders();
+    MasterCore core = core(datasets, encoders.readiness());
     startCore(core);
     ModelService models = stores.models();
     RunService runs =
@@ -107,7 +110,7 @@ final class MasterNode {
   }
 
   /** Call after the replay: attempts owned by then were claimed before this process started. */
-  private MasterCore core(Datasets datasets) {
+  private MasterCore core(Datasets datasets, WeightsReadiness weights) {
     KafkaRecordSender tasks = sender("tasks", TASK_DELIVERY_TIMEOUT);
     KafkaRecordSender probes = sender("probes", PROBE_DELIVERY_TIMEOUT);
     String masterId = config.nodeId() + "-" + UUID.randomUUID();
@@ -123,6 +126,7 @@ final class MasterNode {
                     id,
                     new Heartbeat.Probe(id, number, offset, shared.clock().instant())),
             new BackgroundDatasetLookup(datasets, ingestThreads, timer),
+            weights,
             () -> ThreadLocalRandom.current().nextDouble());
     return new MasterCore(masterId, dependencies);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
@@ -14,6 +15,7 @@ import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.TestChunks;
+import io.trainyard.node.download.Downloader;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
@@ -38,7 +40,10 @@ import io.trainyard.node.store.MissingReplicaRepair;
 import io.trainyard.node.store.ReplicationReport;
 import io.trainyard.node.store.RunHistory;
 import io.trainyard.node.store.UnreferencedBlobCounter;
+import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
+import io.trainyard.node.weights.WeightsFinder;
+import io.trainyard.node.weights.WeightsService;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -60,6 +65,8 @@ final class MasterStores {
   private final RunHistory runHistory;
   private final SampledMetrics sampledMetrics;
   private final DatasetCatalog catalog;
+  private final Downloader downloader = new Downloader(System.getenv());
+  private final WeightsService encoders;
   private final DroppedCheckpoints droppedCheckpoints = new DroppedCheckpoints();
 
   /** Call before the replay, which shows the checkpoints that were dropped before this start. */
@@ -70,7 +77,27 @@ final class MasterStores {
     this.runHistory = new RunHistory(shared.cassandra());
     this.sampledMetrics = new SampledMetrics(runHistory, this::counting, this::isRemoved);
     this.catalog = new DatasetCatalog(new DatasetTable(shared.cassandra()), shared.blobs());
+    this.encoders = newEncoders();
     shared.journal().listen(new DroppedCheckpointFinder(droppedCheckpoints));
+  }
+
+  private WeightsService newEncoders() {
+    ExecutorService threads =
+        Executors.newFixedThreadPool(
+            Encoder.values().length, task -> NamedThreads.daemon("weights", task));
+    nodeResources.closeLater("weights", threads::shutdownNow);
+    WeightsFinder finder =
+        new WeightsFinder(
+            config.weightsDir(),
+            NodeInfrastructure.weightsCache(config),
+            new Hub(System.getenv(), downloader),
+            folder -> folder.toFile().getUsableSpace());
+    return new WeightsService(
+        Encoder::files, finder, new WeightsBlobs(shared.blobs()), threads, System::nanoTime);
+  }
+
+  WeightsService encoders() {
+    return encoders;
   }
 
   /**
@@ -193,7 +220,10 @@ final class MasterStores {
         shared.blobs(),
         shared.cache(),
         new MnistFinder(
-            config.mnistDir(), config.home().resolve("cache/mnist"), config.mnist().mirrors()),
+            config.mnistDir(),
+            config.home().resolve("cache/mnist"),
+            config.mnist().mirrors(),
+            downloader),
         SyntheticDigitDataset.likeMnist(),
         this::usersOf,
         new StagingConfig(config.dataDir().resolve("staging")),

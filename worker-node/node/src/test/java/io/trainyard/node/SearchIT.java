@@ -17,6 +17,7 @@ import io.trainyard.node.master.InMemoryDatasets;
 import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
 import io.trainyard.node.master.SearchService;
+import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.messaging.HeartbeatReader;
 import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.KafkaJournal;
@@ -132,6 +133,7 @@ class SearchIT {
                   master,
                   new Heartbeat.Probe(master, number, offset, Instant.now())),
           ref -> new DatasetReadiness.Answer.Ready("dataset"),
+          (run, encoder) -> new WeightsReadiness.Answer.Ready(),
           () -> 0);
     }
 

@@ -39,6 +39,10 @@ public interface NodeConfig {
   @WithConverter(Converters.FolderPath.class)
   Optional<Path> mnistDir();
 
+  /** A folder that contains files of pretrained encoders, under any names. */
+  @WithConverter(Converters.FolderPath.class)
+  Optional<Path> weightsDir();
+
   @WithDefault("token")
   AuthMode auth();
 

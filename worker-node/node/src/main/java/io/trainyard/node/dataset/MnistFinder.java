@@ -3,8 +3,11 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.idx.IdxFilePaths;
+import io.trainyard.node.download.Download;
+import io.trainyard.node.download.Downloader;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,21 +25,25 @@ import org.slf4j.LoggerFactory;
 public final class MnistFinder {
   private static final Logger log = LoggerFactory.getLogger(MnistFinder.class);
 
+  /** The largest file has 10 MB; a larger download cannot be MNIST. */
+  private static final long MAX_BYTES = 32_000_000;
+
   private final Optional<Path> folder;
   private final Path cache;
   private final List<URI> mirrors;
-  private final MnistDownloader downloader;
+  private final Downloader downloader;
+
+  /** Uses no proxy. */
+  public MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors) {
+    this(folder, cache, mirrors, new Downloader(Map.of()));
+  }
 
   /**
    * @param folder a folder of the user that may have the files
    * @param cache a folder for downloads
    * @param mirrors base addresses, tried in order
    */
-  public MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors) {
-    this(folder, cache, mirrors, new MnistDownloader());
-  }
-
-  MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors, MnistDownloader downloader) {
+  public MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors, Downloader downloader) {
     this.folder = folder;
     this.cache = cache;
     this.mirrors = List.copyOf(mirrors);
@@ -106,14 +113,38 @@ public final class MnistFinder {
         files.get(MnistFile.TEST_LABELS));
   }
 
+  /** Earlier versions gave their partial downloads names of this form. */
+  private void deleteOldParts() throws IOException {
+    Files.createDirectories(cache);
+    try (DirectoryStream<Path> parts = Files.newDirectoryStream(cache, "mnist-*.part.gz")) {
+      for (Path part : parts) {
+        Files.deleteIfExists(part);
+      }
+    }
+  }
+
+  private void download(URI mirror, MnistFile file, StoreProgressListener progress)
+      throws IOException {
+    String name = file.packedName();
+    Download download =
+        new Download(
+            mirror.resolve(name), cache.resolve(name), 0, MAX_BYTES, part -> matches(file, part));
+    log.atInfo().addKeyValue("from", download.from()).log("Downloading MNIST");
+    try {
+      downloader.fetch(download, progress::fetched);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TrainyardException(ErrorCode.NOT_READY, "The master is stopping.", e);
+    }
+  }
+
   private Optional<Found> downloadFromMirrors(List<String> tried, StoreProgressListener progress) {
     for (URI mirror : mirrors) {
       try {
-        Files.createDirectories(cache);
-        MnistDownloader.deletePartialDownloads(cache);
+        deleteOldParts();
         for (MnistFile file : MnistFile.values()) {
           if (!isCached(file)) {
-            downloader.fetch(mirror.resolve(file.packedName()), file, cache, progress);
+            download(mirror, file, progress);
           }
         }
       } catch (IOException e) {

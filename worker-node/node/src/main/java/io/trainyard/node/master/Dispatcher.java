@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.JournalEntry;
@@ -79,15 +80,19 @@ final class Dispatcher {
 
   private void open(DispatchPlan.PlannedAttempt attempt) {
     String workerId = attempt.worker().owner().workerId();
+    RunError failure = waitReasons.failure(attempt.run()).orElse(null);
     decisions.append(
         new AttemptOpened(attempt.run().id(), attempt.attempt(), workerId, attempt.datasetId()),
-        openedAt -> send(attempt, openedAt));
+        openedAt -> send(attempt, openedAt, failure));
   }
 
   /** Sends the task once the journal has confirmed that the AttemptOpened counts. */
-  private void send(DispatchPlan.PlannedAttempt attempt, long openedAt) {
+  private void send(
+      DispatchPlan.PlannedAttempt attempt, long openedAt, @Nullable RunError runFailure) {
     Run run = attempt.run();
-    Task task = new Task(run.id(), attempt.attempt(), run.spec(), attempt.datasetId(), openedAt);
+    Task task =
+        new Task(
+            run.id(), attempt.attempt(), run.spec(), attempt.datasetId(), openedAt, runFailure);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
     var unused =

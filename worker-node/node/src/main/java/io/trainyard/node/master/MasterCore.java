@@ -39,7 +39,8 @@ public final class MasterCore {
     this.lostAttempts =
         new LostAttemptDetector(heartbeats, workers, dependencies.journal().registry());
     this.retryBackoff = new RetryBackoff(dependencies.timer(), dependencies.jitter());
-    this.waitReasons = new WaitReasons(dependencies.datasets(), workers, retryBackoff);
+    this.waitReasons =
+        new WaitReasons(dependencies.datasets(), dependencies.weights(), workers, retryBackoff);
     this.decisions = new DecisionAppender(dependencies.journal());
     this.claimTimeouts = new ClaimTimeouts(dependencies.timer());
     this.dispatcher = new Dispatcher(decisions, dependencies.tasks(), workers, waitReasons);

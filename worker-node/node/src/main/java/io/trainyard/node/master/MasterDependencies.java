@@ -16,4 +16,5 @@ public record MasterDependencies(
     TaskSender tasks,
     KafkaProbeSender probes,
     DatasetReadiness datasets,
+    WeightsReadiness weights,
     DoubleSupplier jitter) {}

@@ -1,8 +1,10 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.PlainRunReasons;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
@@ -12,18 +14,25 @@ import java.util.Optional;
 /** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
 public final class WaitReasons {
   private final DatasetReadiness datasets;
+  private final WeightsReadiness weights;
   private final WorkerRegistry workers;
   private final RetryBackoff retryBackoff;
 
-  WaitReasons(DatasetReadiness datasets, WorkerRegistry workers, RetryBackoff retryBackoff) {
+  WaitReasons(
+      DatasetReadiness datasets,
+      WeightsReadiness weights,
+      WorkerRegistry workers,
+      RetryBackoff retryBackoff) {
     this.datasets = datasets;
+    this.weights = weights;
     this.workers = workers;
     this.retryBackoff = retryBackoff;
   }
 
   /** The dataset of a run that may start now; empty if it has to wait. */
   Optional<String> readyDataset(Run run) {
-    if (!retryBackoff.remaining(run).isZero()) {
+    if (!retryBackoff.remaining(run).isZero()
+        || weightsOf(run) instanceof WeightsReadiness.Answer.Pending) {
       return Optional.empty();
     }
     if (run.datasetId() != null) {
@@ -32,6 +41,19 @@ public final class WaitReasons {
     return datasets.lookUp(run.spec().dataset()) instanceof DatasetReadiness.Answer.Ready ready
         ? Optional.of(ready.datasetId())
         : Optional.empty();
+  }
+
+  /** Why a run that may start has to fail at once; empty if it can train. */
+  Optional<RunError> failure(Run run) {
+    return weightsOf(run) instanceof WeightsReadiness.Answer.Failed failed
+        ? Optional.of(failed.error())
+        : Optional.empty();
+  }
+
+  private WeightsReadiness.Answer weightsOf(Run run) {
+    return Encoder.of(run.spec().hyperparameters())
+        .map(encoder -> weights.lookUp(run.id(), encoder))
+        .orElseGet(WeightsReadiness.Answer.Ready::new);
   }
 
   /** Why a queued run waits. */
@@ -52,7 +74,9 @@ public final class WaitReasons {
         return missing.reason();
       }
     }
-    return explainSlots(run, registry);
+    return weightsOf(run) instanceof WeightsReadiness.Answer.Pending pending
+        ? pending.reason()
+        : explainSlots(run, registry);
   }
 
   private StateExplanation explainSlots(Run run, RunRegistry registry) {

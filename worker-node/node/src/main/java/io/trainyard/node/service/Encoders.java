@@ -35,6 +35,13 @@ public interface Encoders {
   Optional<String> whyUnavailable(Encoder encoder);
 
   /**
+   * Stores a file that a user has sent.
+   *
+   * @throws TrainyardException INVALID_REQUEST if it has other bytes than the pinned ones
+   */
+  void store(WeightsFile file, Path content) throws IOException;
+
+  /**
    * Writes a stored file.
    *
    * @throws TrainyardException NOT_READY, before the first byte, if it is not stored

@@ -3,7 +3,12 @@ package io.trainyard.node.weights;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.node.store.BlobContent;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /** The files of encoders that the cluster has. Blocking; thread-safe. */
 public interface WeightsStore {
@@ -15,4 +20,21 @@ public interface WeightsStore {
 
   /** Stores a file, of which only a few parts are in memory at a time. */
   void put(WeightsFile file, BlobContent content) throws IOException;
+
+  /** The same for a local file. {@code progress} receives roughly how many bytes are done. */
+  default void put(WeightsFile file, Path content, LongConsumer progress) throws IOException {
+    AtomicLong read = new AtomicLong();
+    put(
+        file,
+        out -> {
+          try (InputStream in = Files.newInputStream(content)) {
+            byte[] buffer = new byte[1 << 16];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+              out.write(buffer, 0, count);
+              // The first pass only computes the hash.
+              progress.accept(Math.max(0, read.addAndGet(count) - file.bytes()));
+            }
+          }
+        });
+  }
 }

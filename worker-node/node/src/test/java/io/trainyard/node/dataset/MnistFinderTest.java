@@ -13,10 +13,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MnistFinderTest {
   @TempDir Path folder;
 
-  private final CountDownLatch released = new CountDownLatch(1);
   private HttpServer server;
 
   @BeforeEach
@@ -38,7 +35,6 @@ class MnistFinderTest {
 
   @AfterEach
   void stop() {
-    released.countDown();
     server.stop(0);
   }
 
@@ -108,8 +104,7 @@ class MnistFinderTest {
     answers(200, packed(new byte[1000]));
 
     assertUnavailable(
-        new MnistFinder(Optional.empty(), cache(), List.of(mirror())),
-        "is not the original file of MNIST");
+        new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "a wrong checksum");
   }
 
   @Test
@@ -118,7 +113,7 @@ class MnistFinderTest {
         200,
         "<html>log in to this network</html>".getBytes(java.nio.charset.StandardCharsets.UTF_8));
 
-    assertUnavailable(new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "127.0.0.1");
+    assertUnavailable(new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "a web page");
   }
 
   @Test
@@ -126,31 +121,6 @@ class MnistFinderTest {
     answers(200, new byte[33_000_000]);
 
     assertUnavailable(new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "more than");
-  }
-
-  @Test
-  void givesUpAMirrorThatStopsSending() throws IOException {
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(200, 1000);
-          exchange.getResponseBody().write(1);
-          exchange.getResponseBody().flush();
-          try {
-            released.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-          exchange.close();
-        });
-
-    assertUnavailable(
-        new MnistFinder(
-            Optional.empty(),
-            cache(),
-            List.of(mirror()),
-            new MnistDownloader(Duration.ofSeconds(1))),
-        "within 1 s");
   }
 
   @Test

@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.download.Downloader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -74,7 +77,10 @@ class MnistMirrorTest {
 
   private MnistFinder files(String... mirrors) {
     return new MnistFinder(
-        Optional.empty(), cache(), Stream.of(mirrors).map(this::mirror).toList());
+        Optional.empty(),
+        cache(),
+        Stream.of(mirrors).map(this::mirror).toList(),
+        new Downloader(Map.of(), Duration.ofSeconds(30), Duration.ofMillis(1)));
   }
 
   private Path cache() {

@@ -37,6 +37,7 @@ class MasterCoreTest {
   private final List<Task> tasks = new ArrayList<>();
   private final List<Heartbeat.Probe> probesInFlight = new ArrayList<>();
   private final Owner one = scenario.worker("worker-1");
+  private WeightsReadiness.Answer weights = new WeightsReadiness.Answer.Ready();
   private MasterCore core = master("first");
 
   @Test
@@ -255,6 +256,7 @@ class MasterCoreTest {
               return CompletableFuture.completedFuture(null);
             },
             ref -> new DatasetReadiness.Answer.Ready("dataset of " + ref),
+            (run, encoder) -> weights,
             () -> 0));
   }
 

@@ -31,6 +31,7 @@ class MasterMetersTest {
               (partition, task) -> CompletableFuture.completedFuture(null),
               (id, number, offset) -> CompletableFuture.completedFuture(null),
               ref -> new DatasetReadiness.Answer.Ready(ref),
+              (run, encoder) -> new WeightsReadiness.Answer.Ready(),
               () -> 0));
   private final MasterMeters meters = new MasterMeters(registry, journal, () -> 7, core);
 

@@ -43,6 +43,7 @@ class RunServiceTest {
         workers,
         new WaitReasons(
             ref -> new DatasetReadiness.Answer.Ready(ref),
+            (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             workers,
             new RetryBackoff(timer, () -> 0)),
         fakeHistory,

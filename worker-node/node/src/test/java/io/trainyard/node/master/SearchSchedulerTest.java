@@ -286,6 +286,7 @@ class SearchSchedulerTest {
             (partition, task) -> CompletableFuture.completedFuture(null),
             (masterId, number, offset) -> CompletableFuture.completedFuture(null),
             ref -> new DatasetReadiness.Answer.Ready("dataset"),
+            (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             () -> 0));
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.master.DatasetReadiness;
 import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
+import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.time.MonotonicTimer;
@@ -67,6 +68,7 @@ final class ScaleCluster {
                 this::claim,
                 this::queueProbe,
                 ref -> new DatasetReadiness.Answer.Ready("dataset"),
+                (run, encoder) -> new WeightsReadiness.Answer.Ready(),
                 () -> 0));
   }
 

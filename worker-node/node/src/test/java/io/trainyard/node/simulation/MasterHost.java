@@ -5,6 +5,7 @@ import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.master.DatasetReadiness;
 import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
+import io.trainyard.node.master.WeightsReadiness;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -72,6 +73,7 @@ final class MasterHost implements SimulatedHost {
                 cluster.send(
                     started, new Heartbeat.Probe(master, number, offset, cluster.time().instant())),
             ref -> new DatasetReadiness.Answer.Ready("dataset"),
+            (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             random::nextDouble);
     activeSince = cluster.time().now();
     ReceivedHeartbeats received = new ReceivedHeartbeats(id, activeSince);

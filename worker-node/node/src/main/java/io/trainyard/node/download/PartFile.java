@@ -1,0 +1,91 @@
+package io.trainyard.node.download;
+
+import io.trainyard.node.download.DownloadException.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The bytes of a download that have arrived so far. For one thread; blocking. */
+final class PartFile {
+  private static final int SNIFFED_BYTES = 512;
+  private static final Pattern HTML = Pattern.compile("(?i)<!doctype html|<html");
+
+  private final Download download;
+  private final Download.Progress progress;
+  private boolean labelledAsWebPage;
+
+  PartFile(Download download, Download.Progress progress) {
+    this.download = download;
+    this.progress = progress;
+  }
+
+  /** 0 if there is no file. */
+  long bytes() {
+    return download.part().toFile().length();
+  }
+
+  /** Writes a body to its end. */
+  void receive(RangeRequests.Response response, Duration stallTimeout)
+      throws IOException, InterruptedException {
+    long start = response.start();
+    if (start < 0 || start > bytes()) {
+      throw new DownloadException(Kind.FINAL, "it sends another part of the file than requested");
+    }
+    labelledAsWebPage = response.isWebPage();
+    requireAtMost(response.fileBytes());
+    try (FileChannel file =
+        FileChannel.open(download.part(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      file.truncate(start).position(start);
+      ResponseBody body = response.body();
+      for (var next = body.next(stallTimeout); next.isPresent(); next = body.next(stallTimeout)) {
+        append(next.get(), file);
+        progress.received(file.position(), response.fileBytes());
+      }
+    }
+    if (response.fileBytes() == 0 && bytes() < download.minBytes() && !isWebPage()) {
+      throw new DownloadException(Kind.TEMPORARY, "the connection ended");
+    }
+  }
+
+  private void append(List<ByteBuffer> buffers, FileChannel file) throws IOException {
+    for (ByteBuffer buffer : buffers) {
+      requireAtMost(file.position() + buffer.remaining());
+      while (buffer.hasRemaining()) {
+        file.write(buffer);
+      }
+    }
+  }
+
+  private void requireAtMost(long bytes) throws IOException {
+    if (bytes > download.maxBytes()) {
+      throw wrong("it sends more than " + download.maxBytes() + " bytes");
+    }
+  }
+
+  /** The failure for bytes that are not the file. */
+  DownloadException wrong(String otherwise) throws IOException {
+    return isWebPage() ? webPage() : new DownloadException(Kind.FINAL, otherwise);
+  }
+
+  static DownloadException webPage() {
+    return new DownloadException(
+        Kind.FINAL, "it sends a web page in place of the file, perhaps the login of this network");
+  }
+
+  private boolean isWebPage() throws IOException {
+    if (labelledAsWebPage || bytes() == 0) {
+      return labelledAsWebPage;
+    }
+    try (InputStream in = Files.newInputStream(download.part())) {
+      return HTML.matcher(new String(in.readNBytes(SNIFFED_BYTES), StandardCharsets.ISO_8859_1))
+          .find();
+    }
+  }
+}

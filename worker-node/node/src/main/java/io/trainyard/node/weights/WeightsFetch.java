@@ -1,0 +1,198 @@
+package io.trainyard.node.weights;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorType;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.download.Download;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One try to bring the files of an encoder into the cluster. Thread-safe. */
+final class WeightsFetch {
+  private static final Logger LOG = LoggerFactory.getLogger(WeightsFetch.class);
+
+  /** How far a fetch is. */
+  sealed interface Status {
+    /** It looks whether the files are stored. */
+    record Checking() implements Status {}
+
+    /** The state is DOWNLOADING or STORING. */
+    record Working(EncoderView.State state, long doneBytes) implements Status {}
+
+    record Stored() implements Status {}
+
+    record Failed(String sentence, Cause cause) implements Status {}
+  }
+
+  /** What has ended a fetch without the weights. */
+  enum Cause {
+    UNAVAILABLE,
+    CANCELLED,
+    /** Cassandra did not answer, or the master stops. Runs go on waiting. */
+    OUTAGE
+  }
+
+  private final Encoder encoder;
+  private final WeightsFinder finder;
+  private final WeightsStore store;
+  private final LongSupplier nanoTime;
+  private Status status = new Status.Checking();
+  private long changedAt;
+  private @Nullable Thread thread;
+
+  WeightsFetch(Encoder encoder, WeightsFinder finder, WeightsStore store, LongSupplier nanoTime) {
+    this.encoder = encoder;
+    this.finder = finder;
+    this.store = store;
+    this.nanoTime = nanoTime;
+  }
+
+  synchronized Status status() {
+    return status;
+  }
+
+  synchronized boolean hasEnded() {
+    return status instanceof Status.Stored || status instanceof Status.Failed;
+  }
+
+  synchronized boolean endedBefore(Duration time) {
+    return hasEnded() && nanoTime.getAsLong() - changedAt > time.toNanos();
+  }
+
+  /** Storing goes on to its end, so that no half of a blob stays in Cassandra. */
+  synchronized void cancel() {
+    if (hasEnded()
+        || (status instanceof Status.Working working
+            && working.state() == EncoderView.State.STORING)) {
+      return;
+    }
+    update(
+        new Status.Failed(
+            "The download of the weights of " + encoder.key() + " was cancelled.",
+            Cause.CANCELLED));
+    if (thread != null) {
+      thread.interrupt();
+    }
+  }
+
+  /** Returns false if the fetch has ended. */
+  private synchronized boolean update(Status next) {
+    if (hasEnded()) {
+      return false;
+    }
+    status = next;
+    changedAt = nanoTime.getAsLong();
+    return true;
+  }
+
+  private synchronized void runOn(@Nullable Thread current) {
+    thread = current;
+  }
+
+  /**
+   * Does the work. Blocking.
+   *
+   * @param folder the only place to take the files from
+   */
+  void run(List<WeightsFile> files, Optional<Path> folder) {
+    runOn(Thread.currentThread());
+    try {
+      fetch(files, folder);
+    } catch (WeightsUnavailableException e) {
+      fail(e.sentence(encoder), Cause.UNAVAILABLE);
+    } catch (InterruptedException e) {
+      fail("The master is stopping.", Cause.OUTAGE);
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      boolean outage =
+          e instanceof TrainyardException known && known.code().type() == ErrorType.EXTERNAL;
+      fail(
+          "The weights of %s could not be stored: %s".formatted(encoder.key(), e.getMessage()),
+          outage ? Cause.OUTAGE : Cause.UNAVAILABLE);
+    } finally {
+      runOn(null);
+      if (status() instanceof Status.Failed failed && failed.cause() == Cause.CANCELLED) {
+        files.forEach(this::deletePart);
+      }
+    }
+  }
+
+  private void fetch(List<WeightsFile> files, Optional<Path> folder)
+      throws WeightsUnavailableException, InterruptedException {
+    List<WeightsFile> missing = files.stream().filter(file -> !store.has(file)).toList();
+    long storedBefore = bytesOf(files) - bytesOf(missing);
+    if (!missing.isEmpty()) {
+      finder.requireRoom(missing);
+      Map<WeightsFile, Path> found = new LinkedHashMap<>();
+      for (WeightsFile file : missing) {
+        long before = storedBefore + bytesOf(found.keySet());
+        report(EncoderView.State.DOWNLOADING, before);
+        Download.Progress progress =
+            (bytes, of) ->
+                update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes));
+        found.put(
+            file,
+            folder.isPresent()
+                ? WeightsFinder.findIn(folder.get(), file)
+                : finder.find(file, progress));
+      }
+      storeAll(found, storedBefore);
+      LOG.atInfo().log("The weights of {} are stored", encoder.key());
+    }
+    update(new Status.Stored());
+  }
+
+  private void storeAll(Map<WeightsFile, Path> files, long storedBefore)
+      throws WeightsUnavailableException, InterruptedException {
+    long done = storedBefore;
+    for (Map.Entry<WeightsFile, Path> file : files.entrySet()) {
+      long before = done;
+      report(EncoderView.State.STORING, before);
+      try {
+        store.put(
+            file.getKey(),
+            file.getValue(),
+            bytes -> update(new Status.Working(EncoderView.State.STORING, before + bytes)));
+      } catch (IOException e) {
+        throw WeightsFinder.unreadable(e);
+      }
+      done += file.getKey().bytes();
+    }
+  }
+
+  private void report(EncoderView.State state, long doneBytes) throws InterruptedException {
+    if (!update(new Status.Working(state, doneBytes))) {
+      throw new InterruptedException("cancelled");
+    }
+  }
+
+  private void fail(String sentence, Cause cause) {
+    if (update(new Status.Failed(sentence, cause))) {
+      LOG.atWarn().log("{}", sentence);
+    }
+  }
+
+  private void deletePart(WeightsFile file) {
+    try {
+      finder.deletePart(file);
+    } catch (IOException e) {
+      LOG.atWarn().log("A cancelled download cannot be deleted: {}", e.toString());
+    }
+  }
+
+  private static long bytesOf(Collection<WeightsFile> files) {
+    return files.stream().mapToLong(WeightsFile::bytes).sum();
+  }
+}

@@ -1,0 +1,191 @@
+package io.trainyard.node.weights;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.EncoderView.State;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.master.WeightsReadiness;
+import io.trainyard.node.service.Encoders;
+import io.trainyard.node.weights.WeightsFetch.Cause;
+import io.trainyard.node.weights.WeightsFetch.Status;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** The master's side of the weights: only it fetches them. Blocking; thread-safe. */
+public final class WeightsService implements Encoders {
+  /** How long a probe or a failed fetch answers for the hub, so that users need not wait again. */
+  private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(20);
+
+  private final Function<Encoder, List<WeightsFile>> files;
+  private final WeightsFinder finder;
+  private final WeightsStore store;
+  private final LongSupplier nanoTime;
+  private final WeightsFetches fetches;
+  private final Map<Encoder, Probe> probes = new ConcurrentHashMap<>();
+
+  private record Probe(Optional<String> whyUnavailable, long at) {}
+
+  /**
+   * @param files the files of each encoder
+   * @param background has a thread for each encoder
+   */
+  public WeightsService(
+      Function<Encoder, List<WeightsFile>> files,
+      WeightsFinder finder,
+      WeightsStore store,
+      Executor background,
+      LongSupplier nanoTime) {
+    this.files = files;
+    this.finder = finder;
+    this.store = store;
+    this.nanoTime = nanoTime;
+    this.fetches =
+        new WeightsFetches(
+            files, encoder -> new WeightsFetch(encoder, finder, store, nanoTime), background);
+  }
+
+  public WeightsReadiness readiness() {
+    return fetches;
+  }
+
+  @Override
+  public List<EncoderView> list() {
+    return Stream.of(Encoder.values()).map(this::find).toList();
+  }
+
+  @Override
+  public EncoderView find(Encoder encoder) {
+    Status status = fetches.latest(encoder).map(WeightsFetch::status).orElse(null);
+    if (status instanceof Status.Working working) {
+      return EncoderView.of(encoder, working.state(), working.doneBytes(), null);
+    }
+    if (missingFiles(encoder).isEmpty()) {
+      return EncoderView.of(encoder, State.STORED, encoder.bytes(), null);
+    }
+    if (status instanceof Status.Failed failed) {
+      return EncoderView.of(encoder, State.FAILED, 0, failed.sentence());
+    }
+    return EncoderView.of(
+        encoder, status instanceof Status.Checking ? State.DOWNLOADING : State.MISSING, 0, null);
+  }
+
+  private List<WeightsFile> missingFiles(Encoder encoder) {
+    return files.apply(encoder).stream().filter(file -> !store.has(file)).toList();
+  }
+
+  @Override
+  public EncoderView fetch(Encoder encoder, Optional<Path> folder) {
+    fetches.start(encoder, folder);
+    return find(encoder);
+  }
+
+  @Override
+  public EncoderView cancel(Encoder encoder) {
+    fetches.latest(encoder).ifPresent(WeightsFetch::cancel);
+    return find(encoder);
+  }
+
+  @Override
+  public Optional<String> whyUnavailable(Encoder encoder) {
+    EncoderView.State state = find(encoder).state();
+    if (state == State.STORED || state.isFetching()) {
+      return Optional.empty();
+    }
+    return recentFailure(encoder).or(() -> recentProbe(encoder).whyUnavailable());
+  }
+
+  /** A probe would not notice a wrong checksum. */
+  private Optional<String> recentFailure(Encoder encoder) {
+    return fetches
+        .latest(encoder)
+        .filter(fetch -> !fetch.endedBefore(ANSWER_LIFETIME))
+        .map(
+            fetch ->
+                fetch.status() instanceof Status.Failed failed
+                        && failed.cause() == Cause.UNAVAILABLE
+                    ? failed.sentence()
+                    : null);
+  }
+
+  private Probe recentProbe(Encoder encoder) {
+    Probe last = probes.get(encoder);
+    if (last == null || nanoTime.getAsLong() - last.at() > ANSWER_LIFETIME.toNanos()) {
+      last = new Probe(probe(encoder), nanoTime.getAsLong());
+      probes.put(encoder, last);
+    }
+    return last;
+  }
+
+  private Optional<String> probe(Encoder encoder) {
+    try {
+      finder.probe(missingFiles(encoder));
+      return Optional.empty();
+    } catch (WeightsUnavailableException e) {
+      return Optional.of(e.sentence(encoder));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TrainyardException(ErrorCode.NOT_READY, "The master is stopping.", e);
+    }
+  }
+
+  @Override
+  public void store(WeightsFile file, Path content) throws IOException {
+    if (!WeightsFolder.matches(file, content)) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST,
+          "This is not the original %s of %s: it has a wrong size or checksum."
+              .formatted(file.name(), file.repository()));
+    }
+    if (!store.has(file)) {
+      try {
+        finder.requireRoom(List.of(file));
+      } catch (WeightsUnavailableException e) {
+        throw new TrainyardException(
+            ErrorCode.INSUFFICIENT_STORAGE,
+            "The weights cannot be stored: " + e.getMessage() + ".",
+            e);
+      }
+      store.put(file, content, bytes -> {});
+    }
+  }
+
+  @Override
+  public void copyTo(WeightsFile file, OutputStream out) throws IOException {
+    if (!store.copyTo(file, out)) {
+      throw LocalWeights.notStored(file);
+    }
+  }
+
+  /**
+   * Returns if the weights are stored, and otherwise starts to fetch them.
+   *
+   * @throws TrainyardException NOT_READY, with the progress or with why they cannot be had
+   */
+  public void require(Encoder encoder) {
+    if (missingFiles(encoder).isEmpty()) {
+      return;
+    }
+    String sentence =
+        whyUnavailable(encoder)
+            .orElseGet(
+                () ->
+                    "The master is fetching the weights of %s (%d of %d MB); try again in a moment."
+                        .formatted(
+                            encoder.key(),
+                            fetch(encoder, Optional.empty()).doneBytes() / 1_000_000,
+                            encoder.bytes() / 1_000_000));
+    throw new TrainyardException(ErrorCode.NOT_READY, sentence);
+  }
+}
