@@ -64,7 +64,8 @@ final class WorkerNode {
                     Executors.newSingleThreadExecutor(
                         task -> NamedThreads.daemon("checkpoint", task)),
                     nodeResources.closeLater(
-                        "exchange", new RedisExchange(NodeInfrastructure.redis(config)))),
+                        "exchange", new RedisExchange(NodeInfrastructure.redis(config))),
+                    shared.weights()),
                 warm.join()));
     URI address = address(config);
     Worker worker =

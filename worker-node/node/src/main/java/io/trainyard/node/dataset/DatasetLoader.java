@@ -1,25 +1,30 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.CorruptBlobException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,14 +76,8 @@ public final class DatasetLoader implements AutoCloseable {
       String id, LoadProgressListener progress, ChunkReadRetryPolicy retryPolicy) {
     DatasetManifest manifest = retryPolicy.call(() -> manifest(id));
     ChunkReadCounts reads = new ChunkReadCounts();
-    LoadOperation loadOperation = new LoadOperation(manifest, reads, progress, retryPolicy);
     LoadedDataset loaded =
-        new LoadedDataset(
-            manifest,
-            loadOperation.loadSplit("training", manifest.training()),
-            loadOperation.loadSplit("validation", manifest.validation()),
-            loadOperation.loadSplit("test", manifest.test()),
-            reads);
+        load(manifest, split -> chunks(manifest, split, reads, retryPolicy), reads, progress);
     log.atInfo()
         .addKeyValue("dataset", id)
         .addKeyValue("chunks", manifest.chunks())
@@ -88,6 +87,29 @@ public final class DatasetLoader implements AutoCloseable {
     return loaded;
   }
 
+  /** Loads other chunks in place of the dataset's own, such as its embeddings. */
+  public LoadedDataset load(
+      DatasetManifest manifest,
+      Function<Split, ChunkSource> chunks,
+      LoadProgressListener progress) {
+    return load(manifest, chunks, new ChunkReadCounts(), progress);
+  }
+
+  private LoadedDataset load(
+      DatasetManifest manifest,
+      Function<Split, ChunkSource> chunks,
+      ChunkReadCounts reads,
+      LoadProgressListener progress) {
+    LoadOperation load = new LoadOperation(manifest, chunks, progress);
+    int window = limits.fits(load.chunks) ? 0 : limits.streamedWindow();
+    return new LoadedDataset(
+        manifest,
+        load.loadSplit(Split.TRAINING, window),
+        load.loadSplit(Split.VALIDATION, window),
+        load.loadSplit(Split.TEST, window),
+        reads);
+  }
+
   /**
    * Loads the training items so that they have the order that they have on another worker.
    *
@@ -95,13 +117,35 @@ public final class DatasetLoader implements AutoCloseable {
    * @return empty if this worker has too little memory for that
    */
   public Optional<SplitData> loadTraining(
-      DatasetManifest manifest, int window, LoadProgressListener progress) {
-    if (window == 0 ? !limits.fits(manifest.chunks()) : !limits.allowsWindow(window)) {
+      DatasetManifest manifest,
+      Function<Split, ChunkSource> chunks,
+      int window,
+      LoadProgressListener progress) {
+    LoadOperation load = new LoadOperation(manifest, chunks, progress);
+    if (window == 0 ? !limits.fits(load.chunks) : !limits.allowsWindow(window)) {
       return Optional.empty();
     }
-    LoadOperation load =
-        new LoadOperation(manifest, new ChunkReadCounts(), progress, ChunkReadRetryPolicy.NO_RETRY);
-    return Optional.of(load.loadSplit("training", manifest.training(), window));
+    return Optional.of(load.loadSplit(Split.TRAINING, window));
+  }
+
+  /** The stored chunks of a split, none of which is read yet. */
+  public ChunkSource chunks(
+      DatasetManifest manifest, Split split, ChunkReadRetryPolicy retryPolicy) {
+    return chunks(manifest, split, new ChunkReadCounts(), retryPolicy);
+  }
+
+  private ChunkSource chunks(
+      DatasetManifest manifest,
+      Split split,
+      ChunkReadCounts reads,
+      ChunkReadRetryPolicy retryPolicy) {
+    return new CachedChunkSource(
+        split.name().toLowerCase(Locale.ROOT),
+        SplitChunks.of(manifest, split).split(),
+        manifest,
+        cache,
+        reads,
+        retryPolicy);
   }
 
   /** The manifest of a dataset, without its chunks. Blocking; throws as {@link #load} does. */
@@ -120,48 +164,48 @@ public final class DatasetLoader implements AutoCloseable {
 
   private final class LoadOperation {
     private final DatasetManifest manifest;
-    private final ChunkReadCounts reads;
+    private final Function<Split, ChunkSource> sources;
     private final LoadProgressListener progress;
-    private final ChunkReadRetryPolicy retryPolicy;
+    private final int chunks;
     private int loaded;
 
     LoadOperation(
         DatasetManifest manifest,
-        ChunkReadCounts reads,
-        LoadProgressListener progress,
-        ChunkReadRetryPolicy retryPolicy) {
+        Function<Split, ChunkSource> sources,
+        LoadProgressListener progress) {
       this.manifest = manifest;
-      this.reads = reads;
+      this.sources = sources;
       this.progress = progress;
-      this.retryPolicy = retryPolicy;
+      this.chunks = Stream.of(Split.values()).map(sources).mapToInt(ChunkSource::chunks).sum();
     }
 
-    SplitData loadSplit(String name, DatasetSplit split) {
-      return loadSplit(name, split, limits.fits(manifest.chunks()) ? 0 : limits.streamedWindow());
-    }
-
-    SplitData loadSplit(String name, DatasetSplit split, int window) {
-      CachedChunkSource chunks =
-          new CachedChunkSource(name, split, manifest, cache, reads, retryPolicy);
+    SplitData loadSplit(Split split, int window) {
+      ChunkSource source = sources.apply(split);
+      long items = SplitChunks.of(manifest, split).split().items();
       return window == 0
-          ? loadAll(chunks)
-          : new StreamedSplitData(chunks, split.items(), window, fetchers, files);
+          ? loadAll(source)
+          : new StreamedSplitData(source, items, window, fetchers, files);
     }
 
-    private SplitData loadAll(CachedChunkSource source) {
+    private SplitData loadAll(ChunkSource source) {
       List<Future<Chunk>> fetches = new ArrayList<>();
       for (int i = 0; i < source.chunks(); i++) {
         int index = i;
-        fetches.add(fetchers.submit(() -> source.get(index)));
+        fetches.add(
+            fetchers.submit(
+                () ->
+                    source instanceof CachedChunkSource cached
+                        ? cached.get(index)
+                        : source.load(index)));
       }
       try {
-        List<Chunk> chunks = new ArrayList<>();
+        List<Chunk> all = new ArrayList<>();
         for (Future<Chunk> fetch : fetches) {
-          chunks.add(await(fetch));
+          all.add(await(fetch));
           loaded++;
-          progress.loaded(loaded, manifest.chunks());
+          progress.loaded(loaded, chunks);
         }
-        return new InMemorySplitData(chunks);
+        return new InMemorySplitData(all);
       } finally {
         fetches.forEach(fetch -> fetch.cancel(true));
       }
@@ -174,6 +218,10 @@ public final class DatasetLoader implements AutoCloseable {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof TrainyardException known) {
         throw known;
+      }
+      if (e.getCause() instanceof IOException outage) {
+        throw new TrainyardException(
+            ErrorCode.NOT_READY, "The data cannot be read: " + outage.getMessage(), outage);
       }
       throw new TrainyardException(ErrorCode.INTERNAL, "A chunk could not be loaded.", e);
     } catch (InterruptedException e) {

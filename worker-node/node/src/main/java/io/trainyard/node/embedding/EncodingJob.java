@@ -40,6 +40,11 @@ public record EncodingJob(Split split, int chunk, long position, EmbeddingKey ke
     return key.items();
   }
 
+  /** The index after the last item, in its split. */
+  long end() {
+    return position + items();
+  }
+
   /** The same for all jobs with the same result, also those of other runs. */
   String name() {
     String text = key.chunkId() + ":" + key.firstItem() + ":" + key.items() + ":" + key.embedding();

@@ -53,9 +53,13 @@ public final class StoredEmbeddings {
 
   /** The same for many jobs, in their order. Reads only a few ahead. */
   public Stream<Optional<Result>> read(List<EncodingJob> jobs) {
+    return groups(jobs).flatMap(this::readTogether);
+  }
+
+  /** The jobs in groups whose results can be read at the same time. */
+  static Stream<List<EncodingJob>> groups(List<EncodingJob> jobs) {
     return IntStream.iterate(0, from -> from < jobs.size(), from -> from + ROWS_AT_ONCE)
-        .mapToObj(from -> jobs.subList(from, Math.min(jobs.size(), from + ROWS_AT_ONCE)))
-        .flatMap(this::readTogether);
+        .mapToObj(from -> jobs.subList(from, Math.min(jobs.size(), from + ROWS_AT_ONCE)));
   }
 
   private Stream<Optional<Result>> readTogether(List<EncodingJob> jobs) {
@@ -78,10 +82,6 @@ public final class StoredEmbeddings {
    */
   void write(EncodingJob job, String worker, byte[] records) {
     table.write(job.key(), new EmbeddingTable.Entry(worker, ByteBuffer.wrap(records)));
-  }
-
-  DatasetManifest manifest() {
-    return manifest;
   }
 
   Embedding embedding() {

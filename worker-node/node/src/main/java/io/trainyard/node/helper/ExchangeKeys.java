@@ -11,6 +11,8 @@ public record ExchangeKeys(String runId, int attempt) {
    */
   private static final int FORMAT = 3;
 
+  private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
+
   /** The parameters from which a round starts. */
   StoredArray parameters(long round, int length) {
     return new StoredArray(prefix() + round + ":parameters:", length);
@@ -36,7 +38,27 @@ public record ExchangeKeys(String runId, int attempt) {
     return prefix() + "helper:" + workerId;
   }
 
+  /** The names of the open jobs. */
+  String jobs() {
+    return prefix() + "jobs";
+  }
+
+  /** The list that wakes a waiting helper when no job is open. */
+  String jobsEnded() {
+    return prefix() + "jobs-ended";
+  }
+
+  /** The helper that has one of the places of a run with a fixed number of workers. */
+  String place(int number) {
+    return prefix() + "place:" + number;
+  }
+
+  /** The worker that does a job. All runs share this key, so that they do the job only once. */
+  static String claim(String job) {
+    return PREFIX + "claim:" + job;
+  }
+
   private String prefix() {
-    return "trainyard:helpers:" + FORMAT + ":" + runId + ":" + attempt + ":";
+    return PREFIX + runId + ":" + attempt + ":";
   }
 }

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Helps with one attempt until it is stopped: learns the shares that the attempt's owner sends.
- * {@link #run} belongs to the training thread, so that it never competes with a run of this worker.
+ * Helps with one attempt until it is stopped: does the jobs that the attempt's owner posts, and
+ * learns the shares that it sends. {@link #run} belongs to the training thread, so that it never
+ * competes with a run of this worker.
  */
 public final class HelperSession implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(HelperSession.class);
@@ -32,9 +33,10 @@ public final class HelperSession implements Runnable {
   private final String workerId;
   private final WorkerExchange exchange;
   private final HelperTraining.Loader trainings;
+  private final JobHelp jobs;
   private final LongSupplier nanoTime;
   private final ExchangeKeys keys;
-  private final long opened;
+  private long waitingSince;
   private volatile boolean stopped;
   private long lastOffer;
   private @Nullable HelperTraining training;
@@ -45,15 +47,17 @@ public final class HelperSession implements Runnable {
       String workerId,
       WorkerExchange exchange,
       HelperTraining.Loader trainings,
+      JobHelp jobs,
       LongSupplier nanoTime) {
     this.run = run;
     this.workerId = workerId;
     this.exchange = exchange;
     this.trainings = trainings;
+    this.jobs = jobs;
     this.nanoTime = nanoTime;
     this.keys = new ExchangeKeys(run.runId(), run.attempt());
-    this.opened = nanoTime.getAsLong();
-    this.lastOffer = opened - OFFER_INTERVAL_NANOS;
+    this.waitingSince = nanoTime.getAsLong();
+    this.lastOffer = waitingSince - OFFER_INTERVAL_NANOS;
   }
 
   public RunToHelp runToHelp() {
@@ -69,6 +73,9 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
+        if (training == null && jobs.workOffJobs(() -> stopped)) {
+          waitingSince = nanoTime.getAsLong();
+        }
         offerHelp();
         Optional<byte[]> job = exchange.pop(keys.helper(workerId), JOB_WAIT);
         if (job.isPresent()) {
@@ -107,7 +114,7 @@ public final class HelperSession implements Runnable {
 
   /** An owner that can use this helper answers its first offer. */
   private boolean isNeeded() {
-    return training != null || nanoTime.getAsLong() - opened < ANSWER_TIMEOUT_NANOS;
+    return training != null || nanoTime.getAsLong() - waitingSince < ANSWER_TIMEOUT_NANOS;
   }
 
   private void offerHelp() {

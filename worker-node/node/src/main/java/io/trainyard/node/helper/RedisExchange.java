@@ -18,7 +18,9 @@ import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.trainyard.node.cache.RedisSettings;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +82,17 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   @Override
   public void delete(String... keys) {
     ask(redis -> redis.unlink(keys));
+  }
+
+  /** Takes a key for a time, or renews it; false if somebody else holds it. */
+  boolean claim(String key, String holder, Duration time) {
+    byte[] name = holder.getBytes(StandardCharsets.UTF_8);
+    if (ask(redis -> redis.set(key, name, SetArgs.Builder.nx().px(time))) != null) {
+      return true;
+    }
+    // If the key changes hands between these commands, a job is done twice, which does no harm.
+    return Arrays.equals(ask(redis -> redis.get(key)), name)
+        && Boolean.TRUE.equals(ask(redis -> redis.pexpire(key, time)));
   }
 
   private <T> @Nullable T ask(Function<RedisCommands<String, byte[]>, T> command) {

@@ -1,10 +1,10 @@
 package io.trainyard.node.worker;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.helper.CurrentHelp;
-import io.trainyard.node.helper.HelperDatasetInfo;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
 import io.trainyard.node.helper.RedisExchange;
@@ -46,7 +46,8 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
       MeterRegistry meters,
       Clock clock,
       ExecutorService background,
-      RedisExchange exchange) {}
+      RedisExchange exchange,
+      WeightsSource weights) {}
 
   /**
    * @param engine the result of the engine's warm-up
@@ -68,11 +69,13 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   }
 
   private HelperSession helperSession(RunToHelp run) {
+    RunDatasets datasets = new RunDatasets(resources);
     return new HelperSession(
         run,
         resources.workerId(),
         resources.exchange(),
-        HelperTraining.inEngine(HelperDatasetInfo.Loader.of(resources.data()), System::nanoTime),
+        HelperTraining.inEngine(datasets, System::nanoTime),
+        datasets.jobHelp(run),
         System::nanoTime);
   }
 

@@ -21,7 +21,6 @@ import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -135,7 +134,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     }
     announceStart(prepared.startingState().epochsDone(), prepared.startingState().iteration());
     long start = System.nanoTime();
-    LoadedDataset dataset = load();
+    LoadedDataset dataset =
+        new AttemptDataLoader(attemptSpec, resources, reporter, control)
+            .load(prepared.provenance());
     return train(
         prepared.provenance(),
         prepared.startingState(),
@@ -183,41 +184,6 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             + " runs on "
             + resources.workerId()
             + (iteration == 0 ? "" : ", from iteration " + iteration));
-  }
-
-  private LoadedDataset load() {
-    reporter.enterPhase(RunProgress.Phase.LOADING);
-    LoadedDataset dataset =
-        resources
-            .data()
-            .load(
-                attemptSpec.datasetId(),
-                (chunks, total) -> {
-                  control.countStep();
-                  if (control.stopMode() != TrainingControl.StopMode.NONE) {
-                    throw new TrainingStoppedException();
-                  }
-                },
-                control::retryUntilStop);
-    reporter.info(loaded(dataset));
-    return dataset;
-  }
-
-  private static String loaded(LoadedDataset dataset) {
-    DatasetManifest manifest = dataset.manifest();
-    if (dataset.streamed()) {
-      return String.format(
-          Locale.ROOT,
-          "streams %d items: their %d chunks do not fit into this worker's memory limit",
-          manifest.items(),
-          manifest.chunks());
-    }
-    return String.format(
-        Locale.ROOT,
-        "loaded %d items: %d chunks from Redis, %d from Cassandra",
-        manifest.items(),
-        dataset.reads().hits(),
-        dataset.reads().misses());
   }
 
   private SessionOutcome train(

@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.InvalidCheckpointException;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -75,6 +76,7 @@ final class StartingStateFinder {
       return StartingState.continued(readModel(start.blobId(), submitted));
     }
     TrainingCheckpoint checkpoint = readCheckpoint(start);
+    requireSameEncoder(checkpoint.provenance(), submitted);
     if (checkpoint.state().progress().epoch().iterations() == 0) {
       // A checkpoint at the end of an epoch is only used for its network, so other hyperparameters
       // are allowed.
@@ -86,6 +88,13 @@ final class StartingStateFinder {
         new TrainingSnapshot(state.network(), state.progress().withoutSteering()));
   }
 
+  /** Two encoders can give equally many numbers, which the layout does not tell apart. */
+  private static void requireSameEncoder(ModelProvenance start, ModelProvenance submitted) {
+    if (!Encoder.of(start.hyperparameters()).equals(Encoder.of(submitted.hyperparameters()))) {
+      throw new InvalidCheckpointException("has learned with another encoder than the run's");
+    }
+  }
+
   private NetworkState readModel(String id, ModelProvenance submitted) {
     try {
       Path copy = Files.createTempFile("trainyard-start", ".zip");
@@ -95,7 +104,9 @@ final class StartingStateFinder {
             throw missing(id);
           }
         }
-        if (!ModelFile.check(copy).layout().equals(submitted.layout())) {
+        ModelProvenance model = ModelFile.check(copy);
+        requireSameEncoder(model, submitted);
+        if (!model.layout().equals(submitted.layout())) {
           throw new InvalidCheckpointException("is a model with another network than the run's");
         }
         return ModelFile.readState(copy);

@@ -170,17 +170,22 @@ final class TrainingControl {
           }
           LOG.warn("a store is unavailable; trying again: {}", e.getMessage());
         }
-        awaitRetry(giveUpAt);
+        await(RETRY_NANOS, giveUpAt);
       }
     } finally {
       waiting.decrementAndGet();
     }
   }
 
-  private void awaitRetry(StopMode giveUpAt) {
+  /** Waits for a time; throws {@link TrainingStoppedException} on any stop request. */
+  void awaitUnlessStopped(Duration time) {
+    await(time.toNanos(), StopMode.AFTER_SAVE);
+  }
+
+  private void await(long nanos, StopMode giveUpAt) {
     lock.lock();
     try {
-      long left = RETRY_NANOS;
+      long left = nanos;
       while (left > 0 && stopMode.compareTo(giveUpAt) < 0) {
         left = changed.awaitNanos(left);
       }

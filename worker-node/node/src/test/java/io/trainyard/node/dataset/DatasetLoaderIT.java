@@ -140,13 +140,12 @@ class DatasetLoaderIT {
         new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 2), folder)) {
       LoadedDataset owned = small.load(id, (chunks, total) -> {});
 
-      SplitData helped =
-          source.loadTraining(owned.manifest(), 2, (chunks, total) -> {}).orElseThrow();
+      SplitData helped = loadTraining(source, owned.manifest(), 2).orElseThrow();
 
       assertThat(itemHashes(helped.shuffled(7, 1)))
           .isEqualTo(itemHashes(owned.training().shuffled(7, 1)));
-      assertThat(small.loadTraining(owned.manifest(), 3, (chunks, total) -> {})).isEmpty();
-      assertThat(small.loadTraining(owned.manifest(), 0, (chunks, total) -> {})).isEmpty();
+      assertThat(loadTraining(small, owned.manifest(), 3)).isEmpty();
+      assertThat(loadTraining(small, owned.manifest(), 0)).isEmpty();
     }
   }
 
@@ -212,5 +211,14 @@ class DatasetLoaderIT {
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.DATASET_NOT_FOUND));
+  }
+
+  private static Optional<SplitData> loadTraining(
+      DatasetLoader loader, DatasetManifest manifest, int window) {
+    return loader.loadTraining(
+        manifest,
+        split -> loader.chunks(manifest, split, ChunkReadRetryPolicy.NO_RETRY),
+        window,
+        (chunks, total) -> {});
   }
 }

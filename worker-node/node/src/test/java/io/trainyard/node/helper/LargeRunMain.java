@@ -70,6 +70,7 @@ final class LargeRunMain implements TrainingListener {
             "worker-2",
             exchange,
             trainings,
+            JobHelp.NONE,
             () -> System.nanoTime() / 10)
         .run();
   }

@@ -5,6 +5,7 @@ import io.trainyard.node.helper.CurrentHelp;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
+import io.trainyard.node.helper.JobHelp;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.WorkerExchange;
 import io.trainyard.node.worker.AttemptSpec;
@@ -63,7 +64,8 @@ final class SeededTrainingBackend implements TrainingBackend {
 
   private HelperSession helperSession(RunToHelp run) {
     HelperSession created =
-        new HelperSession(run, workerId, exchange, this::prepareHelp, process::nanoTime);
+        new HelperSession(
+            run, workerId, exchange, this::prepareHelp, JobHelp.NONE, process::nanoTime);
     session = created;
     return created;
   }

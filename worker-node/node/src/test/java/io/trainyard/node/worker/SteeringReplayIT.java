@@ -163,7 +163,10 @@ class SteeringReplayIT {
                 meters,
                 Clock.systemUTC(),
                 background,
-                exchange);
+                exchange,
+                file -> {
+                  throw new AssertionError("an MLP from scratch needs no weights");
+                });
         test.run(resources, dataset);
       }
     } finally {

@@ -1,0 +1,150 @@
+package io.trainyard.node.embedding;
+
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.node.dataset.ChunkReadRetryPolicy;
+import io.trainyard.node.helper.SharedJobs;
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A dataset as an encoder sees it: the jobs that encode it, and their results. For one thread. */
+public final class EncodedDataset implements SharedJobs {
+  /** The work between two steps, at which a job can stop: less than a second on one core. */
+  private static final double GIGAFLOPS_PER_STEP = 40;
+
+  private final StoredEmbeddings stored;
+  private final RawItems raw;
+  private final Callable<Embedder> opening;
+  private final String worker;
+  private final ChunkReadRetryPolicy retry;
+  private final Map<Split, List<EncodingJob>> splits = new EnumMap<>(Split.class);
+  private final Map<String, EncodingJob> byName = new LinkedHashMap<>();
+  private @Nullable BackgroundEmbedder embedder;
+
+  /**
+   * @param chunks gives the dataset's own chunks
+   * @param opening loads the encoder
+   * @param retry sends each request for embeddings
+   */
+  public EncodedDataset(
+      StoredEmbeddings stored,
+      Function<Split, ChunkSource> chunks,
+      Callable<Embedder> opening,
+      String worker,
+      ChunkReadRetryPolicy retry) {
+    this.stored = stored;
+    this.raw = new RawItems(chunks);
+    this.opening = opening;
+    this.worker = worker;
+    this.retry = retry;
+    for (Split split : Split.values()) {
+      List<EncodingJob> jobs = stored.jobs(split);
+      splits.put(split, jobs);
+      jobs.forEach(job -> byName.putIfAbsent(job.name(), job));
+    }
+  }
+
+  /**
+   * The jobs without an intact result, each with its number of items.
+   *
+   * @param step called after every few jobs; throws to stop
+   */
+  public Map<String, Integer> missing(Runnable step) {
+    Map<String, Integer> missing = new LinkedHashMap<>();
+    List<EncodingJob> all = splits.values().stream().flatMap(List::stream).toList();
+    for (List<EncodingJob> group : StoredEmbeddings.groups(all).toList()) {
+      List<Optional<StoredEmbeddings.Result>> results =
+          retry.call(() -> stored.read(group).toList());
+      for (int i = 0; i < group.size(); i++) {
+        if (results.get(i).isEmpty()) {
+          // A dataset can have the same chunk several times.
+          missing.merge(group.get(i).name(), group.get(i).items(), Integer::sum);
+        }
+      }
+      step.run();
+    }
+    return missing;
+  }
+
+  /** The embeddings of a split, for a training; all jobs must be done. */
+  public ChunkSource chunks(Split split) {
+    return new EncodedChunks(stored, splits.getOrDefault(split, List.of()), retry);
+  }
+
+  @Override
+  public boolean contains(String job) {
+    return byName.containsKey(job);
+  }
+
+  @Override
+  public Optional<String> doneBy(String job) {
+    return retry.call(() -> stored.read(named(job))).map(StoredEmbeddings.Result::worker);
+  }
+
+  @Override
+  public void prepare(Runnable step) {
+    embedder(step);
+  }
+
+  private Embedder embedder(Runnable step) {
+    if (embedder == null) {
+      embedder = BackgroundEmbedder.load(opening);
+    }
+    return embedder.await(step);
+  }
+
+  @Override
+  public void run(String name, Runnable step) {
+    EncodingJob job = named(name);
+    byte[] records = encode(job, step);
+    retry.call(
+        () -> {
+          stored.write(job, worker, records);
+          return job;
+        });
+  }
+
+  private byte[] encode(EncodingJob job, Runnable step) {
+    Chunk chunk = raw.chunkOf(job);
+    ByteBuffer records = ByteBuffer.allocate(job.items() * stored.recordBytes());
+    double perStep = GIGAFLOPS_PER_STEP / stored.embedding().gigaflopsPerItem();
+    int together = (int) Math.max(1, Math.min(job.items(), perStep));
+    int end = job.key().firstItem() + job.items();
+    for (int from = job.key().firstItem(); from < end; from += together) {
+      step.run();
+      List<ItemContent> items =
+          IntStream.range(from, Math.min(end, from + together)).mapToObj(chunk::content).toList();
+      float[][] embeddings = embedder(step).embed(items);
+      for (int i = 0; i < items.size(); i++) {
+        records.putShort((short) chunk.label(from + i));
+        for (float number : embeddings[i]) {
+          records.putFloat(number);
+        }
+      }
+    }
+    return records.array();
+  }
+
+  private EncodingJob named(String job) {
+    return Optional.ofNullable(byName.get(job)).orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    if (embedder != null) {
+      embedder.close();
+      embedder = null;
+    }
+  }
+}

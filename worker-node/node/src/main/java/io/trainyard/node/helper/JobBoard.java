@@ -1,0 +1,82 @@
+package io.trainyard.node.helper;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * One worker's view of the open jobs of an attempt, and of who works on them. A claim expires
+ * unless it is renewed, so nobody has to notice that a worker is lost. The methods throw a {@link
+ * RedisException} if Redis does not answer.
+ */
+public final class JobBoard {
+  /** How long the job of a lost worker stays undone, at most. */
+  public static final Duration CLAIM_TIME = Duration.ofSeconds(5);
+
+  /** More than there are workers, and few enough to be read before each job. */
+  static final int MOST_POSTED = 256;
+
+  /** Short, because a run that the helper gets has to wait for it. */
+  private static final Duration HELPER_WAIT = Duration.ofMillis(100);
+
+  private final RedisExchange exchange;
+  private final ExchangeKeys keys;
+  private final String worker;
+  private final Duration claimTime;
+
+  public JobBoard(RedisExchange exchange, ExchangeKeys keys, String worker, Duration claimTime) {
+    this.exchange = exchange;
+    this.keys = keys;
+    this.worker = worker;
+    this.claimTime = claimTime;
+  }
+
+  String worker() {
+    return worker;
+  }
+
+  String runId() {
+    return keys.runId();
+  }
+
+  /** Replaces the posted jobs. */
+  void post(List<String> jobs) {
+    exchange.put(keys.jobs(), String.join("\n", jobs).getBytes(StandardCharsets.UTF_8));
+  }
+
+  List<String> posted() {
+    return exchange
+        .get(keys.jobs())
+        .map(text -> new String(text, StandardCharsets.UTF_8).lines().toList())
+        .orElse(List.of());
+  }
+
+  /** Lets a helper without a free job wait a moment, or until the board is cleared. */
+  void awaitChange() {
+    exchange.pop(keys.jobsEnded(), HELPER_WAIT);
+  }
+
+  void clear() {
+    exchange.delete(keys.jobs());
+    exchange.push(keys.jobsEnded(), new byte[0]);
+  }
+
+  /** Takes a job or renews the claim; false if another worker has it. */
+  boolean claim(String job) {
+    return exchange.claim(ExchangeKeys.claim(job), worker, claimTime);
+  }
+
+  /** Gives up an unfinished job, so that no worker waits for the claim to expire. */
+  void release(String job) {
+    if (claim(job)) {
+      exchange.delete(ExchangeKeys.claim(job));
+    }
+  }
+
+  /** Takes or renews one of a limited number of places for helpers; false if all are taken. */
+  boolean claimPlace(int places) {
+    return IntStream.range(0, places)
+        .anyMatch(place -> exchange.claim(keys.place(place), worker, claimTime));
+  }
+}

@@ -1,0 +1,114 @@
+package io.trainyard.node.helper;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Gets the jobs of an attempt done: posts them for helpers, and does each that no other worker has
+ * claimed. While Redis fails, it does them all. For the training thread.
+ */
+public final class JobOwner {
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private final JobBoard board;
+  private final SharedJobs jobs;
+  private final Listener listener;
+  private final RedisBackoff redis;
+  private final Set<String> open = new LinkedHashSet<>();
+
+  /** Follows the work. Each method may throw to stop it. */
+  public interface Listener {
+    /** Called about every second, or more often. */
+    void step();
+
+    /** Waits, because other workers have claimed all open jobs. */
+    void await(Duration time);
+
+    /** This worker is ready for its first job. */
+    void prepared();
+
+    void done(String job, String worker);
+  }
+
+  public JobOwner(JobBoard board, SharedJobs jobs, Listener listener, LongSupplier nanoTime) {
+    this.board = board;
+    this.jobs = jobs;
+    this.listener = listener;
+    this.redis = new RedisBackoff(board.runId(), nanoTime);
+  }
+
+  /** Returns when the results of these jobs are stored. */
+  public void finish(Collection<String> missing) {
+    open.addAll(missing);
+    try {
+      // Helpers prepare at the same time.
+      post();
+      jobs.prepare(this::step);
+      listener.prepared();
+      while (!open.isEmpty()) {
+        step();
+        if (!doNext() && !open.isEmpty()) {
+          listener.await(CHECK_INTERVAL);
+        }
+      }
+    } finally {
+      redis.run(board::clear);
+    }
+  }
+
+  private void step() {
+    listener.step();
+    post();
+  }
+
+  private void post() {
+    redis.run(() -> board.post(next()));
+  }
+
+  private List<String> next() {
+    return open.stream().limit(JobBoard.MOST_POSTED).toList();
+  }
+
+  /** Notes what others have done, and does the first free job. Returns whether there was one. */
+  private boolean doNext() {
+    for (String job : next()) {
+      Optional<String> worker = jobs.doneBy(job);
+      if (worker.isPresent()) {
+        done(job, worker.get());
+      } else if (claim(job)) {
+        run(job);
+        done(job, board.worker());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean claim(String job) {
+    return redis.ask(() -> board.claim(job)).orElse(true);
+  }
+
+  private void run(String job) {
+    try {
+      jobs.run(
+          job,
+          () -> {
+            listener.step();
+            claim(job);
+          });
+    } catch (RuntimeException e) {
+      redis.run(() -> board.release(job));
+      throw e;
+    }
+  }
+
+  private void done(String job, String worker) {
+    open.remove(job);
+    listener.done(job, worker);
+  }
+}

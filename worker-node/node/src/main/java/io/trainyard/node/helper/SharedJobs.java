@@ -1,0 +1,34 @@
+package io.trainyard.node.helper;
+
+import java.util.Optional;
+
+/**
+ * Pieces of a run's work that any worker can do, in any order. Each job stores its result, and
+ * doing it twice does no harm. Jobs with the same name have the same result, also in different
+ * runs. For the training thread.
+ */
+public interface SharedJobs extends AutoCloseable {
+  /** False for a job that a worker of another version has named. */
+  boolean contains(String job);
+
+  /** The worker whose result of the job is stored; empty if there is none. */
+  Optional<String> doneBy(String job);
+
+  /**
+   * Loads what the jobs need, unless it is loaded.
+   *
+   * @param step called several times a second; throws to stop
+   */
+  void prepare(Runnable step);
+
+  /**
+   * Does a job and stores its result.
+   *
+   * @param step called about every second; throws to stop
+   */
+  void run(String job, Runnable step);
+
+  /** Frees what {@link #prepare} has loaded. */
+  @Override
+  void close();
+}

@@ -1,0 +1,104 @@
+package io.trainyard.node.worker;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.node.dataset.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.LoadProgressListener;
+import io.trainyard.node.embedding.EncodedDataset;
+import io.trainyard.node.embedding.StoredEmbeddings;
+import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.HelpStoppedException;
+import io.trainyard.node.helper.HelperDatasetInfo;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.JobHelp;
+import io.trainyard.node.helper.JobHelper;
+import io.trainyard.node.helper.RunToHelp;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** Opens the dataset of a run, as it is or encoded, for its owner and its helpers. */
+final class RunDatasets implements HelperDatasetInfo.Loader {
+  private final EngineTrainingBackend.TrainingResources resources;
+
+  RunDatasets(EngineTrainingBackend.TrainingResources resources) {
+    this.resources = resources;
+  }
+
+  /** Reads nothing yet. */
+  EncodedDataset encoded(
+      DatasetManifest manifest, Embedding embedding, ChunkReadRetryPolicy retry) {
+    return new EncodedDataset(
+        new StoredEmbeddings(resources.blobs().embeddings(), manifest, embedding),
+        split -> resources.data().chunks(manifest, split, retry),
+        () -> embedding.open(resources.weights()),
+        resources.workerId(),
+        retry);
+  }
+
+  JobBoard board(String runId, int attempt) {
+    return new JobBoard(
+        resources.exchange(),
+        new ExchangeKeys(runId, attempt),
+        resources.workerId(),
+        JobBoard.CLAIM_TIME);
+  }
+
+  JobHelp jobHelp(RunToHelp run) {
+    return new JobHelper(
+        board(run.runId(), run.attempt()),
+        run.spec().workers(),
+        () -> {
+          run.spec().hyperparameters().requireKnown();
+          DatasetManifest manifest = resources.data().manifest(run.datasetId());
+          return encoded(
+              manifest, embedding(run, manifest).orElseThrow(), ChunkReadRetryPolicy.NO_RETRY);
+        });
+  }
+
+  @Override
+  public HelperDatasetInfo load(RunToHelp run, int window, BooleanSupplier stopped) {
+    DatasetManifest manifest = resources.data().manifest(run.datasetId());
+    Optional<Embedding> embedding = embedding(run, manifest);
+    LoadProgressListener progress =
+        (chunks, total) -> {
+          if (stopped.getAsBoolean()) {
+            throw new HelpStoppedException();
+          }
+        };
+    SplitData training =
+        resources
+            .data()
+            .loadTraining(manifest, chunks(manifest, embedding), window, progress)
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "the dataset does not fit into this worker's memory"));
+    ItemShape input =
+        embedding
+            .map(step -> ItemShape.of(step.size()))
+            .orElse(new ItemShape(manifest.itemShape()));
+    return new HelperDatasetInfo(
+        NetworkLayout.of(
+            run.spec().model(), input, manifest.classes(), run.spec().hyperparameters()),
+        training);
+  }
+
+  private Function<Split, ChunkSource> chunks(
+      DatasetManifest manifest, Optional<Embedding> embedding) {
+    if (embedding.isPresent()) {
+      return encoded(manifest, embedding.get(), ChunkReadRetryPolicy.NO_RETRY)::chunks;
+    }
+    return split -> resources.data().chunks(manifest, split, ChunkReadRetryPolicy.NO_RETRY);
+  }
+
+  private static Optional<Embedding> embedding(RunToHelp run, DatasetManifest manifest) {
+    return Embedding.of(
+        run.spec().hyperparameters(), new ItemShape(manifest.itemShape()), manifest.preparation());
+  }
+}
