@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.audit.Auditor;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetCatalog;
@@ -23,9 +24,11 @@ import io.trainyard.node.live.JournalRunStates;
 import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
+import io.trainyard.node.master.predict.LoadedEncoder;
 import io.trainyard.node.master.predict.ModelPreparations;
 import io.trainyard.node.master.predict.PredictionService;
 import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.master.predict.StoredTestData;
 import io.trainyard.node.messaging.AuditJournalReader;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.messaging.TopicRetention;
@@ -52,6 +55,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -152,13 +156,21 @@ final class MasterStores {
     ExecutorService mathsThread =
         Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("predictions", task));
     nodeResources.closeLater("predictions", mathsThread::shutdownNow);
+    ScheduledExecutorService encoderThread =
+        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("encoder", task));
+    nodeResources.closeLater("encoder", encoderThread::shutdownNow);
     return new PredictionService(
         shared.journal()::registry,
         new StoredModelLoader(shared.blobs()::copyTo),
+        new LoadedEncoder(embedding -> embedding.open(weights()), encoderThread),
         catalog::manifest,
-        new TestChunks(shared.cache())::of,
+        new StoredTestData(new TestChunks(shared.cache()), shared.blobs().embeddings()),
         mathsThread,
         System::nanoTime);
+  }
+
+  private WeightsSource weights() {
+    return encoders.fetchingWhatLacks(shared.weights());
   }
 
   /** Starts to repair missing replicas, and to delete data that has expired. */
@@ -259,7 +271,7 @@ final class MasterStores {
     return new ModelService(
         shared.journal(),
         files,
-        new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of));
+        new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of, weights()));
   }
 
   private ModelService.Blobs modelBlobs() {

@@ -3,6 +3,8 @@ package io.trainyard.node;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.LogLine;
@@ -18,6 +20,7 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.ExportRequest;
 import io.trainyard.node.store.BlobCompression;
+import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
 import io.trainyard.node.store.BlobStore;
@@ -26,6 +29,7 @@ import io.trainyard.node.store.RunHistory;
 import io.trainyard.node.transfer.Exporter;
 import io.trainyard.node.transfer.ImportTarget;
 import io.trainyard.node.transfer.Importer;
+import io.trainyard.node.weights.WeightsBlobs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -50,6 +54,7 @@ final class MasterTransfers implements ClusterImportExport, Exporter.ExportSourc
 
   private final History history;
   private final BlobStore blobs;
+  private final WeightsBlobs weights;
   private final DatasetCatalog catalog;
   private final DatasetsService datasets;
   private final Exporter exporter;
@@ -66,6 +71,7 @@ final class MasterTransfers implements ClusterImportExport, Exporter.ExportSourc
       String version) {
     this.history = history;
     this.blobs = shared.blobs();
+    this.weights = new WeightsBlobs(blobs);
     this.catalog = catalog;
     this.datasets = datasets;
     Exporter.Cluster cluster = new Exporter.Cluster(shared.journalId(), version);
@@ -156,6 +162,21 @@ final class MasterTransfers implements ClusterImportExport, Exporter.ExportSourc
   @Override
   public void put(BlobKind kind, ByteBuffer bytes, String runId) {
     blobs.putVerified(kind, bytes, Map.of("run", runId));
+  }
+
+  @Override
+  public List<WeightsFile> storedWeights(Encoder encoder) {
+    return encoder.files().stream().filter(weights::has).toList();
+  }
+
+  @Override
+  public List<WeightsFile> missingWeights(Encoder encoder) {
+    return encoder.files().stream().filter(file -> !weights.has(file)).toList();
+  }
+
+  @Override
+  public void putWeights(WeightsFile file, BlobContent content) throws IOException {
+    weights.put(file, content);
   }
 
   @Override

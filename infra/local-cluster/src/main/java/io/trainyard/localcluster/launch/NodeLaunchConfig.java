@@ -34,7 +34,8 @@ final class NodeLaunchConfig {
           "TRAINYARD_CLUSTER",
           "TRAINYARD_COMPOSE_DIR",
           "TRAINYARD_ALERT_WEBHOOK",
-          "TRAINYARD_ALERT_EMAIL");
+          "TRAINYARD_ALERT_EMAIL",
+          "TRAINYARD_TEST_REQUIRE_WEIGHTS");
 
   static final String MAIN = "io.trainyard.node.Main";
 

@@ -12,7 +12,8 @@ import java.util.List;
  *   <li>{@code runs/ID/metrics.jsonl} and {@code runs/ID/logs.jsonl}, one metric or log line per
  *       line
  *   <li>{@code datasets/ID.json}, a dataset as in REST answers
- *   <li>{@code blobs/SHA-256}, the files: models, checkpoints, dataset manifests and chunks
+ *   <li>{@code blobs/SHA-256}, the files: models, checkpoints, weights of encoders, dataset
+ *       manifests and chunks
  *   <li>{@value #NAME}, this record
  * </ul>
  *

@@ -1,6 +1,7 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
   private final ModelService.Blobs blobs;
   private final Function<ModelProvenance, Preparation> preparations;
+  private final WeightsSource weights;
 
   /**
    * Creates the writer.
@@ -25,9 +27,12 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
    * @param preparations finds out how a model's items are made, also if its file does not say it
    */
   public StoredModelOnnxWriter(
-      ModelService.Blobs blobs, Function<ModelProvenance, Preparation> preparations) {
+      ModelService.Blobs blobs,
+      Function<ModelProvenance, Preparation> preparations,
+      WeightsSource weights) {
     this.blobs = blobs;
     this.preparations = preparations;
+    this.weights = weights;
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.data.archive.ZipDirectorySize;
@@ -188,6 +189,17 @@ final class ExportReader implements AutoCloseable {
   void copyBlob(String id, OutputStream out) throws IOException {
     checkBlobHash(id);
     read(ExportIndex.blob(id), in -> in.transferTo(out));
+  }
+
+  /** Whether the export has this file of an encoder. Reads all of it, and throws if it is wrong. */
+  boolean hasIntact(WeightsFile file) throws IOException {
+    String name = ExportIndex.blob(file.sha256());
+    if (!entries.containsKey(name)) {
+      return false;
+    }
+    checkSize(name, Math.toIntExact(file.bytes()));
+    copyBlob(file.sha256(), OutputStream.nullOutputStream());
+    return true;
   }
 
   /** The size of a model or checkpoint. Compressed ones could fill the disk. */

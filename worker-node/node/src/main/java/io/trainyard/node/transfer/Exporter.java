@@ -9,6 +9,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -40,8 +42,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports finished runs with their models, and datasets. Holds one chunk or one page of metrics in
- * memory, whatever the size. Blocking; safe for use by any thread.
+ * Exports finished runs with their models and encoders, and datasets. Holds one chunk or one page
+ * of metrics in memory, whatever the size. Blocking; safe for use by any thread.
  */
 public final class Exporter {
   private final Supplier<RunRegistry> registry;
@@ -55,6 +57,9 @@ public final class Exporter {
     void awaitHistory(Collection<String> runIds);
 
     void copyBlob(String id, OutputStream out) throws IOException;
+
+    /** The files of an encoder that the cluster has. */
+    List<WeightsFile> storedWeights(Encoder encoder);
 
     /** Passes on the metrics that count, in order. */
     void forEachMetric(Run run, Consumer<Metric> action);
@@ -177,6 +182,7 @@ public final class Exporter {
     String blob = ended.blobId();
     if (blob != null) {
       writer.addUncompressed(ExportIndex.blob(blob), out -> source.copyBlob(blob, out));
+      addWeights(writer, run);
     }
     writer.add(ExportIndex.run(run.id()), out -> out.write(Json.bytes(ended)));
     writer.add(
@@ -185,6 +191,15 @@ public final class Exporter {
     writer.add(
         ExportIndex.logs(run.id()),
         out -> source.lastLogLines(run).forEach(line -> writeLine(line, out)));
+  }
+
+  /** With them, the model predicts in a cluster that has no network. */
+  private void addWeights(ExportWriter writer, Run run) throws IOException {
+    for (WeightsFile file :
+        Encoder.of(run.spec().hyperparameters()).map(source::storedWeights).orElse(List.of())) {
+      writer.addUncompressed(
+          ExportIndex.blob(file.sha256()), out -> source.copyBlob(file.sha256(), out));
+    }
   }
 
   private static void writeLine(Object value, OutputStream out) {

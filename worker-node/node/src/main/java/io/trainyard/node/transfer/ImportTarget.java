@@ -1,10 +1,14 @@
 package io.trainyard.node.transfer;
 
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.dataset.ImportableDataset;
+import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -14,6 +18,11 @@ public interface ImportTarget {
 
   /** Stores a model or checkpoint of a run. */
   void put(BlobKind kind, ByteBuffer bytes, String runId);
+
+  /** The files of an encoder that the cluster lacks. */
+  List<WeightsFile> missingWeights(Encoder encoder);
+
+  void putWeights(WeightsFile file, BlobContent content) throws IOException;
 
   void appendMetrics(List<Metric> metrics);
 

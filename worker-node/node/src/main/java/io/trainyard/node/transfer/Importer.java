@@ -3,7 +3,10 @@ package io.trainyard.node.transfer;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.run.EndedRun;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
@@ -18,8 +21,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -61,10 +66,14 @@ public final class Importer {
         datasets.add(readDataset(export, id));
       }
       List<CheckedRun> runs = new ArrayList<>();
+      Set<Encoder> encoders = EnumSet.noneOf(Encoder.class);
       for (String id : export.index().runs()) {
-        runs.add(new CheckedRun(id, validator.validate(id).view().submittedAt()));
+        RunView view = validator.validate(id).view();
+        runs.add(new CheckedRun(id, view.submittedAt()));
+        Encoder.of(view.hyperparameters()).ifPresent(encoders::add);
         checkHistory(export, id);
       }
+      importWeights(export, encoders);
       List<ImportedDataset> stored = datasets.stream().map(this::importDataset).toList();
       RunImporter runImporter = new RunImporter(journal, target, export, validator);
       List<ImportedRun> imported = new ArrayList<>();
@@ -75,6 +84,20 @@ public final class Importer {
             importRun(runImporter, export.readJson(ExportIndex.run(run.id()), EndedRun.class)));
       }
       return answer(export.index(), imported, stored, start);
+    }
+  }
+
+  private void importWeights(ExportReader export, Set<Encoder> encoders) throws IOException {
+    List<WeightsFile> checked = new ArrayList<>();
+    for (Encoder encoder : encoders) {
+      for (WeightsFile file : target.missingWeights(encoder)) {
+        if (export.hasIntact(file)) {
+          checked.add(file);
+        }
+      }
+    }
+    for (WeightsFile file : checked) {
+      target.putWeights(file, out -> export.copyBlob(file.sha256(), out));
     }
   }
 

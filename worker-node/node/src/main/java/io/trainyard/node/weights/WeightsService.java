@@ -6,6 +6,7 @@ import io.trainyard.contract.encoder.EncoderView.State;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.service.Encoders;
 import io.trainyard.node.weights.WeightsFetch.Cause;
@@ -169,23 +170,24 @@ public final class WeightsService implements Encoders {
   }
 
   /**
-   * Returns if the weights are stored, and otherwise starts to fetch them.
-   *
-   * @throws TrainyardException NOT_READY, with the progress or with why they cannot be had
+   * A source for the master's own use. If a file is missing, it starts a fetch and throws
+   * NOT_READY, with the progress or with why the weights cannot be had.
    */
-  public void require(Encoder encoder) {
-    if (missingFiles(encoder).isEmpty()) {
-      return;
-    }
-    String sentence =
-        whyUnavailable(encoder)
-            .orElseGet(
-                () ->
-                    "The master is fetching the weights of %s (%d of %d MB); try again in a moment."
-                        .formatted(
-                            encoder.key(),
-                            fetch(encoder, Optional.empty()).doneBytes() / 1_000_000,
-                            encoder.bytes() / 1_000_000));
-    throw new TrainyardException(ErrorCode.NOT_READY, sentence);
+  public WeightsSource fetchingWhatLacks(WeightsSource local) {
+    return file -> {
+      for (Encoder encoder : Encoder.values()) {
+        if (files.apply(encoder).contains(file) && !store.has(file)) {
+          throw new TrainyardException(
+              ErrorCode.NOT_READY, whyUnavailable(encoder).orElseGet(() -> startFetch(encoder)));
+        }
+      }
+      return local.path(file);
+    };
+  }
+
+  private String startFetch(Encoder encoder) {
+    EncoderView view = fetch(encoder, Optional.empty());
+    return "The master is fetching the weights of %s (%d of %d MB); try again in a moment."
+        .formatted(view.name(), view.doneBytes() / 1_000_000, view.bytes() / 1_000_000);
   }
 }

@@ -21,7 +21,12 @@ class StoredModelOnnxWriterTest {
   void writesAZipWithTheModelAndItsPage() throws IOException {
     byte[] file = SmallModel.file(1);
     StoredModelOnnxWriter exporter =
-        new StoredModelOnnxWriter(new OneModel(file), model -> new PicturePreparation(Fit.PAD));
+        new StoredModelOnnxWriter(
+            new OneModel(file),
+            model -> new PicturePreparation(Fit.PAD),
+            weights -> {
+              throw new IOException("this model has no encoder");
+            });
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     exporter.write("m", out);

@@ -5,18 +5,23 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.Checksums;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +33,17 @@ import java.util.function.Consumer;
 
 /** The data of a cluster in memory, for exports and imports. Used by one thread. */
 final class InMemoryStore implements Exporter.ExportSource, ImportTarget {
+  static final String WEIGHTS_TEXT = "the weights of an encoder";
+
+  /** Stands for the files of every encoder. */
+  static final WeightsFile WEIGHTS =
+      new WeightsFile(
+          "maker/encoder",
+          "1",
+          "model.safetensors",
+          WEIGHTS_TEXT.length(),
+          Checksums.sha256(StandardCharsets.UTF_8.encode(WEIGHTS_TEXT)));
+
   final Map<String, byte[]> blobs = new HashMap<>();
   final Map<String, DatasetView> datasets = new HashMap<>();
   final List<Metric> metrics = new ArrayList<>();
@@ -170,6 +186,23 @@ final class InMemoryStore implements Exporter.ExportSource, ImportTarget {
     byte[] copy = new byte[bytes.remaining()];
     bytes.get(copy);
     put(copy);
+  }
+
+  @Override
+  public List<WeightsFile> storedWeights(Encoder encoder) {
+    return blobs.containsKey(WEIGHTS.sha256()) ? List.of(WEIGHTS) : List.of();
+  }
+
+  @Override
+  public List<WeightsFile> missingWeights(Encoder encoder) {
+    return blobs.containsKey(WEIGHTS.sha256()) ? List.of() : List.of(WEIGHTS);
+  }
+
+  @Override
+  public void putWeights(WeightsFile file, BlobContent content) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    content.writeTo(bytes);
+    put(bytes.toByteArray());
   }
 
   @Override

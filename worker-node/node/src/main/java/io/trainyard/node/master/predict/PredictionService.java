@@ -7,7 +7,6 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
-import io.trainyard.data.item.Chunk;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
 import io.trainyard.node.run.RunRegistry;
@@ -21,7 +20,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Classifies items with stored models. Blocking; safe for use by any thread. */
 public final class PredictionService implements Predictor {
@@ -31,26 +29,26 @@ public final class PredictionService implements Predictor {
   private final StoredNetworks networks;
   private final ItemEncoders encoders;
   private final Function<String, DatasetManifest> manifests;
-  private final Function<DatasetManifest, Stream<Chunk>> testData;
+  private final TestData testData;
   private final LongSupplier nanoTime;
 
   /**
    * Creates the service.
    *
    * @param manifests finds the manifest of a dataset by its id, or throws DATASET_NOT_FOUND
-   * @param testData reads the test data of a dataset, chunk by chunk
    * @param mathsThread the only thread that uses the maths library, which keeps much memory for
    *     each thread
    */
   public PredictionService(
       Supplier<RunRegistry> registry,
       StoredModelLoader loader,
+      LoadedEncoder encoder,
       Function<String, DatasetManifest> manifests,
-      Function<DatasetManifest, Stream<Chunk>> testData,
+      TestData testData,
       Executor mathsThread,
       LongSupplier nanoTime) {
     this.registry = registry;
-    this.networks = new StoredNetworks(loader, mathsThread);
+    this.networks = new StoredNetworks(loader, encoder, mathsThread);
     this.encoders = new ItemEncoders(manifests);
     this.manifests = manifests;
     this.testData = testData;
@@ -88,8 +86,7 @@ public final class PredictionService implements Predictor {
   public SampleList testItems(String model, int actual, int predicted) throws IOException {
     OpenModel open = open(model);
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
-    return new TestItemFinder(networks, open, manifest)
-        .find(testData.apply(manifest), actual, predicted);
+    return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);
   }
 
   @Override

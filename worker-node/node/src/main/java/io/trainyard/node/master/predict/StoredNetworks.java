@@ -3,15 +3,14 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.runtime.NativesMissingException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +18,11 @@ import java.util.function.Supplier;
  * with the first one. Blocking; safe for use by any thread.
  */
 final class StoredNetworks {
+  /** 8 MB for each request. */
+  private static final int MAX_ENCODED_NUMBERS = 2_000_000;
+
   private final StoredModelLoader loader;
+  private final LoadedEncoder encoder;
   private final Executor mathsThread;
   private final ModelCache cache = new ModelCache();
 
@@ -29,8 +32,9 @@ final class StoredNetworks {
    * @param mathsThread the only thread that uses the maths library, which keeps much memory for
    *     each thread
    */
-  StoredNetworks(StoredModelLoader loader, Executor mathsThread) {
+  StoredNetworks(StoredModelLoader loader, LoadedEncoder encoder, Executor mathsThread) {
     this.loader = loader;
+    this.encoder = encoder;
     this.mathsThread = mathsThread;
   }
 
@@ -51,7 +55,16 @@ final class StoredNetworks {
 
   /** Returns the probability of each class for each item. */
   float[][] predict(OpenModel model, List<ItemContent> items) {
-    return classify(model, items.stream().map(ItemContent::numbers).toList());
+    return classify(model, networkInputs(model, items));
+  }
+
+  /** The numbers that the network receives for each item. */
+  List<float[]> networkInputs(OpenModel model, List<ItemContent> items) {
+    return model
+        .provenance()
+        .embedding()
+        .map(embedding -> encoder.embed(embedding, items))
+        .orElseGet(() -> items.stream().map(ItemContent::numbers).toList());
   }
 
   /** The same for the numbers that the network receives. */
@@ -65,7 +78,17 @@ final class StoredNetworks {
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {
     boolean cached = cache.find(file.blobId()) != null;
     return load(file)
-        .map(model -> new OpenModel(file, model.provenance(), model.batchSize(), cached));
+        .map(model -> new OpenModel(file, model.provenance(), batchSize(model), cached));
+  }
+
+  /** The items of a batch are on the heap, and much larger than their embeddings. */
+  private static int batchSize(TrainedModel model) {
+    ModelProvenance provenance = model.provenance();
+    int fitting = Math.max(1, MAX_ENCODED_NUMBERS / new ItemShape(provenance.itemShape()).size());
+    return provenance
+        .embedding()
+        .map(embedding -> Math.min(fitting, embedding.itemsPerJob()))
+        .orElseGet(model::batchSize);
   }
 
   private Optional<TrainedModel> load(ModelFileReference file) throws IOException {
@@ -86,35 +109,6 @@ final class StoredNetworks {
   }
 
   private <T> T onMathsThread(Callable<T> work) {
-    FutureTask<T> task = new FutureTask<>(() -> withWordedFailures(work));
-    mathsThread.execute(task);
-    try {
-      return task.get();
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException unchecked
-          ? unchecked
-          : new IllegalStateException(e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TrainyardException(ErrorCode.NOT_READY, "The master is stopping.", e);
-    }
-  }
-
-  private <T> T withWordedFailures(Callable<T> work) throws Exception {
-    try {
-      return work.call();
-    } catch (OutOfMemoryError e) {
-      // Thrown by ND4J for arrays outside the heap. The process itself has enough memory.
-      cache.clear();
-      throw new TrainyardException(
-          ErrorCode.BUSY,
-          "The master does not have enough memory for this model at the moment.",
-          e);
-    } catch (LinkageError e) {
-      throw new NativesMissingException(e);
-    } catch (IOException e) {
-      throw new TrainyardException(
-          ErrorCode.INTERNAL, "The model could not be read: " + e.getMessage() + ".", e);
-    }
+    return PredictionThread.call(mathsThread, work, cache::clear);
   }
 }

@@ -80,6 +80,7 @@ class PredictionServiceTest {
                 }
                 return file != null;
               }),
+          new FakeEncoder().loaded,
           id -> MANIFEST,
           manifest -> testData.stream(),
           Runnable::run,

@@ -55,6 +55,7 @@ class StoredModelLoaderIT {
     return new PredictionService(
         scenario::registry,
         new StoredModelLoader(store::copyTo),
+        new FakeEncoder().loaded,
         id -> {
           throw new AssertionError("a model of pictures needs no manifest");
         },

@@ -63,6 +63,7 @@ class TablePredictionTest {
                 out.write(file);
                 return true;
               }),
+          new FakeEncoder().loaded,
           this::manifestOfReleasedVersion,
           manifest -> Stream.empty(),
           Runnable::run,

@@ -1,0 +1,45 @@
+package io.trainyard.node.master.predict;
+
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.node.messaging.NamedThreads;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+
+/** An encoder whose embedding of an item repeats the item's first number. Records its use. */
+final class FakeEncoder {
+  final List<String> events = new CopyOnWriteArrayList<>();
+  final List<Integer> batches = new CopyOnWriteArrayList<>();
+  final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(1, task -> NamedThreads.daemon("encoder", task));
+  final LoadedEncoder loaded = new LoadedEncoder(this::open, thread);
+  volatile Runnable duringBatch = () -> {};
+
+  static float[] embedding(Embedding embedding, float number) {
+    float[] numbers = new float[embedding.size()];
+    Arrays.fill(numbers, number);
+    return numbers;
+  }
+
+  private Embedder open(Embedding embedding) {
+    events.add("open " + embedding.size());
+    return new Embedder() {
+      @Override
+      public float[][] embed(List<ItemContent> items) {
+        batches.add(items.size());
+        duringBatch.run();
+        return items.stream()
+            .map(item -> embedding(embedding, item.numbers()[0]))
+            .toArray(float[][]::new);
+      }
+
+      @Override
+      public void close() {
+        events.add("close " + embedding.size());
+      }
+    };
+  }
+}
