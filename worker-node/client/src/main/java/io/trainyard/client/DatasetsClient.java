@@ -120,7 +120,7 @@ public final class DatasetsClient {
     return calls.json(Call.of(Route.DATASET_SAMPLES, ref), SampleList.class);
   }
 
-  /** The default hyperparameters of each model type for this dataset. */
+  /** The default hyperparameters of each model type for this dataset, and the recommendation. */
   public DatasetDefaultsView defaults(String ref) {
     return calls.json(Call.of(Route.DATASET_DEFAULTS, ref), DatasetDefaultsView.class);
   }

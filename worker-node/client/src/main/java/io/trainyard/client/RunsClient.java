@@ -42,6 +42,16 @@ public final class RunsClient {
     return submissionRetry.send(model, request, idempotencyKey);
   }
 
+  /** Submits a run whose model type and encoder the master chooses; see {@link RunView#choice}. */
+  public SubmitAnswer submit(TaskRequest request) {
+    return submit(request, UUID.randomUUID().toString());
+  }
+
+  /** Like {@link #submit(TaskRequest)}. The same key and request always give the same run. */
+  public SubmitAnswer submit(TaskRequest request, String idempotencyKey) {
+    return submissionRetry.send(ModelType.AUTO, request, idempotencyKey);
+  }
+
   public RunList list(RunQuery query) {
     Call call =
         Call.of(Route.RUNS)

@@ -37,7 +37,10 @@ final class SubmissionRetry {
   }
 
   SubmitAnswer send(ModelType model, TaskRequest request, String key) {
-    String modelName = model.name().toLowerCase(Locale.ROOT);
+    return send(model.name().toLowerCase(Locale.ROOT), request, key);
+  }
+
+  SubmitAnswer send(String modelName, TaskRequest request, String key) {
     return send(Call.of(Route.SEND_TASK, modelName).json(request), key, SubmitAnswer.class);
   }
 

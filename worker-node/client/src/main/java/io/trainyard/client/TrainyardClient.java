@@ -97,6 +97,10 @@ public final class TrainyardClient {
     return new ModelsClient(calls);
   }
 
+  public EncodersClient encoders() {
+    return new EncodersClient(calls);
+  }
+
   public TransfersClient transfers() {
     return new TransfersClient(calls);
   }

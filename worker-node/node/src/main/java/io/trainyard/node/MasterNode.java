@@ -2,6 +2,7 @@ package io.trainyard.node;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.health.HealthChecks;
@@ -11,6 +12,7 @@ import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
 import io.trainyard.node.master.BackgroundDatasetLookup;
+import io.trainyard.node.master.CurrentMeans;
 import io.trainyard.node.master.MasterCore;
 import io.trainyard.node.master.MasterDependencies;
 import io.trainyard.node.master.MasterMeters;
@@ -78,10 +80,11 @@ final class MasterNode {
     MasterCore core = core(datasets, encoders.readiness());
     startCore(core);
     ModelService models = stores.models();
+    RunSettings settings = new RunSettings(new CurrentMeans(core.workers(), encoders));
     RunService runs =
         new RunService(
             shared.journal(),
-            new SubmissionService(shared.journal(), datasets, timer),
+            new SubmissionService(shared.journal(), datasets, settings, timer),
             core.workers(),
             core.waitReasons(),
             stores.history(archiver),
@@ -97,11 +100,17 @@ final class MasterNode {
             shared.liveStream(),
             runs,
             new SearchService(
-                shared.journal(), datasets, runs::explanation, runs::remove, shared.clock()),
+                shared.journal(),
+                datasets,
+                settings,
+                runs::explanation,
+                runs::remove,
+                shared.clock()),
             datasets,
             datasets.uploads(),
             models,
             stores.predictions(),
+            encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),
             stores.transfers(datasets, archiver, version));

@@ -12,6 +12,7 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.master.DatasetReadiness;
 import io.trainyard.node.master.InMemoryDatasets;
 import io.trainyard.node.master.MasterCore;
@@ -54,6 +55,7 @@ class SearchIT {
           new SearchService(
               journal,
               new InMemoryDatasets(),
+              new FakeMeans().settings(),
               (run, registry) -> StateExplanation.of(run),
               run -> {},
               Clock.systemUTC());

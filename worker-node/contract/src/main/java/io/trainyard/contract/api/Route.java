@@ -76,6 +76,12 @@ public enum Route {
   MODEL_TEST_ITEMS("GET", "/api/v1/models/{model}/test-items", TOKEN, MASTER),
   MODEL_PREDICTIONS("POST", "/api/v1/models/{model}/predictions", TOKEN, MASTER),
   MODEL_ONNX("GET", "/api/v1/models/{model}/onnx", TOKEN, MASTER),
+  ENCODERS("GET", "/api/v1/encoders", TOKEN, MASTER),
+  ENCODER("GET", "/api/v1/encoders/{encoder}", TOKEN, MASTER),
+  ENCODER_FETCH("POST", "/api/v1/encoders/{encoder}/fetch", TOKEN, MASTER),
+  ENCODER_CANCEL("POST", "/api/v1/encoders/{encoder}/cancel", TOKEN, MASTER),
+  ENCODER_FILE("GET", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
+  ENCODER_FILE_STORE("PUT", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
   EXPORT("GET", "/api/v1/export", TOKEN, MASTER),
   IMPORT("POST", "/api/v1/import", TOKEN, MASTER);
 

@@ -19,6 +19,8 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.WarmAnswer;
+import io.trainyard.contract.encoder.EncoderList;
+import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -116,6 +118,9 @@ public final class RouteBodies {
       case MODEL_PREDICT -> Optional.of(Prediction.class);
       case MODEL_INPUTS -> Optional.of(ModelInputs.class);
       case MODEL_PREDICTIONS -> Optional.of(PredictionList.class);
+      case ENCODERS -> Optional.of(EncoderList.class);
+      case ENCODER, ENCODER_FETCH, ENCODER_CANCEL, ENCODER_FILE_STORE ->
+          Optional.of(EncoderView.class);
       case IMPORT -> Optional.of(ImportAnswer.class);
       case METRICS,
           DOCS,
@@ -128,6 +133,7 @@ public final class RouteBodies {
           MODEL_CONTENT,
           MODEL_ONNX,
           MODEL_REMOVE,
+          ENCODER_FILE,
           EXPORT ->
           Optional.empty();
     };

@@ -1,5 +1,8 @@
 package io.trainyard.contract.encoder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import java.util.List;
@@ -41,6 +44,19 @@ public enum Encoder {
   /** The encoder with this key; empty for {@value #NONE} and for unknown keys. */
   public static Optional<Encoder> find(String key) {
     return Stream.of(values()).filter(encoder -> encoder.key.equals(key)).findFirst();
+  }
+
+  /** Like {@link #find}, but throws a problem that lists the encoders. */
+  public static Encoder parse(String key) {
+    List<String> keys = Stream.of(values()).map(Encoder::key).toList();
+    return find(key)
+        .orElseThrow(
+            () ->
+                TrainyardException.ofField(
+                    ErrorCode.INVALID_REQUEST,
+                    "encoder",
+                    "\"%s\" is no encoder; there are %s."
+                        .formatted(Words.printable(key), Words.all(keys, "and"))));
   }
 
   /** The encoder of a run; empty if it learns from scratch. */

@@ -28,6 +28,12 @@ public enum ReasonCode {
   /** The dataset cannot be used for another reason (dataset, a sentence in English). */
   DATASET_UNAVAILABLE,
 
+  /** The master looks whether the weights that a run needs are stored (encoder). */
+  WEIGHTS_LOOKUP,
+  /** The master fetches them (encoder, megabytes so far, all megabytes). */
+  WEIGHTS_DOWNLOADING,
+  /** The master writes them to Cassandra (encoder, megabytes so far, all megabytes). */
+  WEIGHTS_STORING,
   /** (worker). */
   OFFERED,
   /** (worker). */
@@ -111,6 +117,44 @@ public enum ReasonCode {
   /** The network would be too large (parameters, most parameters). */
   MODEL_TOO_LARGE,
 
+  /** The master has chosen an encoder for photos (encoder). */
+  CHOSE_PHOTO_ENCODER,
+  /** The accurate encoder would take too long (fast encoder, accurate one, its minutes). */
+  CHOSE_FAST_ENCODER,
+  /** (encoder, 1 if the texts are in English or else 0). */
+  CHOSE_TEXT_ENCODER,
+  /** The weights of the best encoder cannot be had (stored encoder, best one). */
+  CHOSE_STORED_ENCODER,
+  /** The request names the encoder (encoder). */
+  CHOSE_GIVEN_ENCODER,
+  /** The pictures are drawings like those of MNIST (model type). */
+  CHOSE_FOR_DRAWINGS,
+  /** There are many tiny or grey pictures (model type). */
+  CHOSE_FOR_PLAIN_PICTURES,
+  /** A hyperparameter of the request rules out an encoder (model type, its key). */
+  CHOSE_FOR_SETTING,
+  /** The dataset is a table without texts (model type). */
+  CHOSE_FOR_TABLE,
+  /** No encoder suits the items (model type). */
+  CHOSE_FOR_OTHER_ITEMS,
+  /**
+   * The network learns from scratch, because weights cannot be had (model type, why in English).
+   */
+  CHOSE_WITHOUT_WEIGHTS,
+  /** How long it takes to encode a dataset for the first time (items, seconds). */
+  ENCODING_SECONDS,
+  /** The same for a longer time (items, minutes). */
+  ENCODING_MINUTES,
+  /** The stored pictures are smaller than an encoder wants (width, height). */
+  PICTURES_SMALL_FOR_ENCODER,
+  /** The pictures may be drawings or scans, which a CNN may learn better than an encoder. */
+  CNN_MAY_BE_BETTER,
+  /** The encoder takes pictures, and the dataset has none (encoder). */
+  ENCODER_NEEDS_PICTURES,
+  /** The encoder takes texts, and the dataset has none (encoder). */
+  ENCODER_NEEDS_TEXTS,
+  /** The hyperparameter changes pictures, which an encoder sees only once (its key). */
+  SETTING_NOT_WITH_ENCODER,
   /** A request is refused, because a hyperparameter has another value than allowed (its key). */
   SETTING_NOT_ALLOWED,
   /** The hyperparameter needs a dataset with validation items (its key). */

@@ -1,15 +1,25 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The defaults for training on a dataset.
  *
  * @param dataset id of the dataset
- * @param models one entry for each model type; the recommended one comes first
+ * @param models one entry for each model type; the best one from scratch comes first
+ * @param recommended what a run without a model type gets; null from older nodes
  */
-public record DatasetDefaultsView(String dataset, List<ModelDefaultsView> models) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record DatasetDefaultsView(
+    String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
+  }
+
+  /** Defaults without a recommendation. */
+  public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models) {
+    this(dataset, models, null);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ public enum ModelType {
       new Hyperparameters(2, 128, 0.001, 42),
       Map.of("filters", List.of(32, 64), "units", List.of(128))),
   LSTM(0.979, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
+
+  /** In a request, this word in place of a model type lets the master choose one. */
+  public static final String AUTO = "auto";
 
   private final double mnistAccuracy;
   private final int mnistParameters;
@@ -61,6 +65,11 @@ public enum ModelType {
             + "\" is no model type; there are "
             + Words.all(all, "and")
             + ".");
+  }
+
+  /** Like {@link #parse}, but empty for {@value #AUTO}. */
+  public static Optional<ModelType> parseUnlessAuto(String name) {
+    return name.equalsIgnoreCase(AUTO) ? Optional.empty() : Optional.of(parse(name));
   }
 
   /** All model types, beginning with the most accurate one for pictures. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataset the requested id or name; the first attempt determines which dataset it stands for
  * @param workers how many workers learn the run together; null for all that are free
+ * @param choice why the master has chosen the model type; null if the request named it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -17,9 +18,21 @@ public record RunSpec(
     Hyperparameters hyperparameters,
     @Nullable String name,
     List<String> tags,
-    @Nullable Integer workers) {
+    @Nullable Integer workers,
+    @Nullable ModelChoice choice) {
   public RunSpec {
     tags = List.copyOf(tags);
+  }
+
+  /** The settings of a run whose request named the model type. */
+  public RunSpec(
+      ModelType model,
+      String dataset,
+      Hyperparameters hyperparameters,
+      @Nullable String name,
+      List<String> tags,
+      @Nullable Integer workers) {
+    this(model, dataset, hyperparameters, name, tags, workers, null);
   }
 
   /** The settings of a run that uses all free workers. */
@@ -34,6 +47,11 @@ public record RunSpec(
 
   /** A copy with this name. */
   public RunSpec withName(String newName) {
-    return new RunSpec(model, dataset, hyperparameters, newName, tags, workers);
+    return new RunSpec(model, dataset, hyperparameters, newName, tags, workers, choice);
+  }
+
+  /** A copy that records why the master has chosen its model type. */
+  public RunSpec withChoice(@Nullable ModelChoice why) {
+    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, why);
   }
 }

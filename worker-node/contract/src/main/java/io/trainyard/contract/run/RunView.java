@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers how many workers train the run together now, or trained it at the end; null if it
  *     does not train, or ended without a result
  * @param workerLimit why that is only one although more were requested, else null
+ * @param choice why the master has chosen the model type; null if the request named it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -67,7 +68,8 @@ public record RunView(
     @Nullable Trial trial,
     @Nullable CodedReason codedReason,
     @Nullable Integer workers,
-    @Nullable CodedReason workerLimit) {
+    @Nullable CodedReason workerLimit,
+    @Nullable ModelChoice choice) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -93,6 +95,74 @@ public record RunView(
         result == null ? 0 : result.epochs(),
         Math.max(
             progress == null ? 0 : progress.epoch(), checkpoint == null ? 0 : checkpoint.epoch()));
+  }
+
+  /** A run whose request named the model type. */
+  public RunView(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      Instant since,
+      String reason,
+      ModelType model,
+      String dataset,
+      @Nullable String datasetId,
+      Hyperparameters hyperparameters,
+      List<String> tags,
+      @Nullable String notes,
+      boolean archived,
+      int priority,
+      @Nullable Lineage parent,
+      int attempt,
+      int losses,
+      @Nullable String worker,
+      Instant submittedAt,
+      @Nullable Instant startedAt,
+      @Nullable Instant endedAt,
+      @Nullable Checkpoint checkpoint,
+      List<Steering> steering,
+      @Nullable RunProgress progress,
+      @Nullable RunResult result,
+      @Nullable RunError error,
+      List<AttemptView> attempts,
+      @Nullable Origin origin,
+      @Nullable Trial trial,
+      @Nullable CodedReason codedReason,
+      @Nullable Integer workers,
+      @Nullable CodedReason workerLimit) {
+    this(
+        runId,
+        name,
+        state,
+        since,
+        reason,
+        model,
+        dataset,
+        datasetId,
+        hyperparameters,
+        tags,
+        notes,
+        archived,
+        priority,
+        parent,
+        attempt,
+        losses,
+        worker,
+        submittedAt,
+        startedAt,
+        endedAt,
+        checkpoint,
+        steering,
+        progress,
+        result,
+        error,
+        attempts,
+        origin,
+        trial,
+        codedReason,
+        workers,
+        workerLimit,
+        null);
   }
 
   /** A run with as many workers as requested. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,8 @@ public record TaskRequest(
     return toSpec(model, Hyperparameters.defaultsOf(model, known));
   }
 
-  private RunSpec toSpec(ModelType model, Hyperparameters defaults) {
+  /** Like {@link #toSpec(ModelType)}, with these defaults. */
+  public RunSpec toSpec(ModelType model, Hyperparameters defaults) {
     Hyperparameters settings =
         new Hyperparameters(
             epochs == null ? defaults.epochs() : epochs,
@@ -81,10 +83,7 @@ public record TaskRequest(
             learningRate == null ? defaults.learningRate() : learningRate,
             seed == null ? defaults.seed() : seed,
             HyperparameterValidation.chosen(additional, defaults.additional(), model));
-    String wanted =
-        dataset == null
-            ? DEFAULT_DATASET
-            : RunFieldLimits.line("dataset", dataset, RunFieldLimits.MAX_NAME_LENGTH);
+    String wanted = datasetOrDefault();
     String label =
         name == null ? null : RunFieldLimits.line("name", name, RunFieldLimits.MAX_NAME_LENGTH);
     checkPriority();
@@ -96,6 +95,21 @@ public record TaskRequest(
         label,
         tags == null ? List.of() : RunFieldLimits.tags(tags),
         workers);
+  }
+
+  /** The id or name of the dataset. Throws a problem if the given one cannot be either. */
+  public String datasetOrDefault() {
+    return dataset == null
+        ? DEFAULT_DATASET
+        : RunFieldLimits.line("dataset", dataset, RunFieldLimits.MAX_NAME_LENGTH);
+  }
+
+  /** A copy that leaves one of the additional hyperparameters to the defaults. */
+  public TaskRequest without(HyperparameterDefinition<?> hyperparameter) {
+    Map<String, Object> others = new HashMap<>(additional);
+    others.remove(hyperparameter.key());
+    return new TaskRequest(
+        dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, others);
   }
 
   private void checkWorkers(int batch) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks for a search.
  *
- * @param model a {@link ModelType}, in upper or lower case
+ * @param model a {@link ModelType}, in upper or lower case, or {@value ModelType#AUTO}
  * @param space the hyperparameters to vary: by key, a range such as {@code 0.0001..0.01} or options
  *     such as {@code 0,0.2,0.5}; options that are lists are separated by a slash, such as {@code
  *     64,32/128}
@@ -61,6 +61,16 @@ public record SearchRequest(
     }
   }
 
+  /** Whether the master is to choose the model type. */
+  public boolean leavesModelOpen() {
+    return ModelType.AUTO.equalsIgnoreCase(model);
+  }
+
+  /** What all trials have in common, as far as the request says. */
+  public TaskRequest common() {
+    return run == null ? TaskRequest.DEFAULTS : run;
+  }
+
   /** The id or name of the dataset. */
   public String dataset() {
     return run == null || run.dataset() == null ? TaskRequest.DEFAULT_DATASET : run.dataset();
@@ -72,20 +82,31 @@ public record SearchRequest(
    * @param known the dataset; null for MNIST if it is not stored yet
    */
   public SearchSpec toSpec(@Nullable DatasetView known) {
+    return known == null
+        ? toSpec(common().toSpec(modelType()), null)
+        : toSpec(common().toSpec(modelType(), known), known.id());
+  }
+
+  /**
+   * Like {@link #toSpec(DatasetView)}, with a model type and defaults that the caller has chosen.
+   *
+   * @param single the settings that a single run would get from {@link #common}
+   */
+  public SearchSpec toSpec(RunSpec single, @Nullable String datasetId) {
     SearchMethod chosen = method == null ? SearchMethod.ASHA : method;
-    SearchSpace parsed = SearchSpace.parse(space, modelType());
+    SearchSpace parsed = SearchSpace.parse(space, single.model());
     checkMethod(chosen, parsed);
     if (minutes != null) {
       checkRange("minutes", minutes, MOST_MINUTES);
     }
-    TaskRequest common = run == null ? TaskRequest.DEFAULTS : run;
+    TaskRequest common = common();
     return new SearchSpec(
         chosen,
         space,
         countRuns(chosen, parsed.combinations()),
         minutes,
-        commonSettings(common, known),
-        known == null ? null : known.id(),
+        commonSettings(common, single),
+        datasetId,
         common.priority() == null ? DEFAULT_PRIORITY : common.priority());
   }
 
@@ -98,8 +119,7 @@ public record SearchRequest(
     return varied == null ? toSpec(null).run().hyperparameters().learningRate() : varied.highest();
   }
 
-  private RunSpec commonSettings(TaskRequest common, @Nullable DatasetView known) {
-    RunSpec spec = known == null ? common.toSpec(modelType()) : common.toSpec(modelType(), known);
+  private static RunSpec commonSettings(TaskRequest common, RunSpec spec) {
     Hyperparameters settings = spec.hyperparameters();
     int epochs = Math.max(settings.epochs(), FEWEST_DEFAULT_EPOCHS);
     return new RunSpec(
@@ -108,7 +128,8 @@ public record SearchRequest(
         common.epochs() == null ? settings.withEpochs(epochs) : settings,
         spec.name(),
         spec.tags(),
-        spec.workers() == null ? 1 : spec.workers());
+        spec.workers() == null ? 1 : spec.workers(),
+        spec.choice());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

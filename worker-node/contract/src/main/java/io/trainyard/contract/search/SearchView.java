@@ -2,6 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param label the label that the best model got at the end
  * @param command the command that repeats the best trial
  * @param trials in order of their numbers; empty in a list of searches
+ * @param encoder the encoder of all trials; null if they have none, or different ones
+ * @param choice why the master has chosen the model type; null if the request named it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -54,10 +57,63 @@ public record SearchView(
     @Nullable Double bestAccuracy,
     @Nullable String label,
     @Nullable String command,
-    List<TrialView> trials) {
+    List<TrialView> trials,
+    @Nullable String encoder,
+    @Nullable ModelChoice choice) {
   public SearchView {
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
     trials = List.copyOf(trials);
+  }
+
+  /** A search of a given model type without an encoder. */
+  public SearchView(
+      String searchId,
+      @Nullable String name,
+      SearchState state,
+      String reason,
+      ModelType model,
+      String dataset,
+      SearchMethod method,
+      Map<String, String> space,
+      int runs,
+      @Nullable Integer minutes,
+      int epochs,
+      Instant submittedAt,
+      @Nullable Instant endedAt,
+      int submittedTrials,
+      int endedTrials,
+      long epochsTrained,
+      long activeSeconds,
+      @Nullable String bestRunId,
+      @Nullable Double bestAccuracy,
+      @Nullable String label,
+      @Nullable String command,
+      List<TrialView> trials) {
+    this(
+        searchId,
+        name,
+        state,
+        reason,
+        model,
+        dataset,
+        method,
+        space,
+        runs,
+        minutes,
+        epochs,
+        submittedAt,
+        endedAt,
+        submittedTrials,
+        endedTrials,
+        epochsTrained,
+        activeSeconds,
+        bestRunId,
+        bestAccuracy,
+        label,
+        command,
+        trials,
+        null,
+        null);
   }
 
   /**

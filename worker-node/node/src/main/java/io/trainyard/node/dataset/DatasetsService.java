@@ -12,7 +12,6 @@ import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.item.Chunk;
@@ -254,8 +253,8 @@ public final class DatasetsService implements Datasets {
   }
 
   @Override
-  public DatasetDefaultsView defaults(String ref) {
-    return ModelSuitability.of(catalog.find(ref));
+  public DatasetManifest manifest(String id) {
+    return catalog.manifest(id);
   }
 
   @Override

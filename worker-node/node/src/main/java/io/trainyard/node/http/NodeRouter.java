@@ -12,6 +12,7 @@ import io.trainyard.node.http.predict.PredictionsRoute;
 import io.trainyard.node.http.route.ClusterRoutes;
 import io.trainyard.node.http.route.DatasetRoutes;
 import io.trainyard.node.http.route.DocsRoutes;
+import io.trainyard.node.http.route.EncoderRoutes;
 import io.trainyard.node.http.route.ExportRoute;
 import io.trainyard.node.http.route.HealthRoutes;
 import io.trainyard.node.http.route.MetricsRoutes;
@@ -132,6 +133,8 @@ record NodeRouter(
             master.transfers(),
             requestFolders(uploads, config, limits, executors))
         .addTo(handlers);
+    new EncoderRoutes(master.encoders(), requestFolders(uploads, config, limits, executors), limits)
+        .addTo(handlers, executors.shortCalls());
     UploadTempFolder answers = UploadTempFolder.forAnswers(config.dataDir());
     new PredictionsRoute(master.predictor(), requestFolders(answers, config, limits, executors))
         .addTo(handlers);

@@ -3,6 +3,7 @@ package io.trainyard.node.http;
 import io.trainyard.node.service.Audits;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.Datasets;
+import io.trainyard.node.service.Encoders;
 import io.trainyard.node.service.EventStreams;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.KafkaDiagnostics;
@@ -33,6 +34,7 @@ public sealed interface NodeServices {
       Uploads uploads,
       Models models,
       Predictor predictor,
+      Encoders encoders,
       Workers workers,
       Audits audits,
       ClusterImportExport transfers)

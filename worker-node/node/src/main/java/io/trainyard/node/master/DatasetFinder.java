@@ -4,11 +4,18 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.service.Datasets;
 import java.util.Optional;
 
 /** Finds the dataset of a submission. Blocking; safe for use by any thread. */
 record DatasetFinder(Datasets datasets) {
+
+  /** Finds a dataset that is stored. */
+  TrainingData require(String ref) {
+    DatasetView view = datasets.find(ref);
+    return new TrainingData(view, datasets.manifest(view.id()));
+  }
 
   /**
    * Finds a dataset. Empty for the default dataset, which is stored when a run needs it, and if the
@@ -18,9 +25,9 @@ record DatasetFinder(Datasets datasets) {
    *     which suit only the default dataset, would be wrong
    * @throws TrainyardException DATASET_NOT_FOUND, or CASSANDRA_UNAVAILABLE
    */
-  Optional<DatasetView> find(String ref, boolean needed) {
+  Optional<TrainingData> find(String ref, boolean needed) {
     try {
-      return Optional.of(datasets.find(ref));
+      return Optional.of(require(ref));
     } catch (TrainyardException e) {
       boolean unavailable = e.code() != ErrorCode.DATASET_NOT_FOUND;
       if (ref.equals(TaskRequest.DEFAULT_DATASET) || (unavailable && !needed)) {

@@ -12,6 +12,7 @@ import io.trainyard.contract.journal.JournalEvent.SteerRequested;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunError;
@@ -89,8 +90,13 @@ public final class RunService implements Runs {
 
   @Override
   public SubmitAnswer submit(
-      ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
+      @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
     return submissions.submit(model, request, idempotencyKey);
+  }
+
+  @Override
+  public DatasetDefaultsView defaults(String dataset) {
+    return submissions.defaults(dataset);
   }
 
   @Override

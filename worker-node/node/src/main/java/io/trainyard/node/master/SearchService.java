@@ -9,12 +9,18 @@ import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialSettingsGenerator;
+import io.trainyard.node.choice.DatasetCompatibility;
+import io.trainyard.node.choice.GivenSettings;
+import io.trainyard.node.choice.RunSettings;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.EventVerdict;
@@ -45,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class SearchService implements Searches {
   private final Journal journal;
   private final DatasetFinder datasets;
+  private final RunSettings settings;
   private final BiFunction<Run, RunRegistry, StateExplanation> reasons;
   private final Consumer<String> runRemoval;
   private final Clock clock;
@@ -56,11 +63,13 @@ public final class SearchService implements Searches {
   public SearchService(
       Journal journal,
       Datasets datasets,
+      RunSettings settings,
       BiFunction<Run, RunRegistry, StateExplanation> reasons,
       Consumer<String> runRemoval,
       Clock clock) {
     this.journal = journal;
     this.datasets = new DatasetFinder(datasets);
+    this.settings = settings;
     this.reasons = reasons;
     this.runRemoval = runRemoval;
     this.clock = clock;
@@ -92,9 +101,12 @@ public final class SearchService implements Searches {
 
   /** Checks each trial now, so that none fails later because of its settings. */
   private SearchSpec check(SearchRequest request) {
-    Optional<DatasetView> dataset = datasets.find(request.dataset(), /* needed= */ true);
-    dataset.ifPresent(SearchService::requireValidation);
-    SearchSpec spec = request.toSpec(dataset.orElse(null));
+    Optional<TrainingData> dataset = datasets.find(request.dataset(), /* needed= */ true);
+    dataset.ifPresent(known -> requireValidation(known.view()));
+    ModelType model = request.leavesModelOpen() ? null : request.modelType();
+    RunSpec single =
+        settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
+    SearchSpec spec = request.toSpec(single, dataset.map(known -> known.view().id()).orElse(null));
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < spec.runs()) {
       throw TrainyardException.ofField(

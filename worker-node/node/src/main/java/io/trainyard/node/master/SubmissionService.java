@@ -2,18 +2,23 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.DatasetCompatibility;
+import io.trainyard.node.choice.GivenSettings;
+import io.trainyard.node.choice.RunSettings;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.Run;
@@ -44,32 +49,45 @@ public final class SubmissionService {
 
   private final Journal journal;
   private final DatasetFinder datasets;
+  private final RunSettings settings;
   private final DerivedRuns derivedRuns;
   private final RunNaming naming = new RunNaming();
   private final MonotonicTimer timer;
 
-  public SubmissionService(Journal journal, Datasets datasets, MonotonicTimer timer) {
+  public SubmissionService(
+      Journal journal, Datasets datasets, RunSettings settings, MonotonicTimer timer) {
+    this.settings = settings;
     this.journal = journal;
     this.datasets = new DatasetFinder(datasets);
     this.timer = timer;
     this.derivedRuns = new DerivedRuns(datasets);
   }
 
-  /** Submits a run that is not derived from another one. */
+  DatasetDefaultsView defaults(String dataset) {
+    return settings.defaults(datasets.require(dataset));
+  }
+
+  /** Submits a run that is not derived from another one; without a model type, chooses one. */
   public SubmitAnswer submit(
-      ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
-    // Its hash identifies the request, so it must not depend on the dataset.
-    RunSpec spec = request.toSpec(model);
-    Integer priority = request.priority();
-    boolean usual = priority == null || priority == 0;
-    Object content = usual ? spec : List.of(spec, priority);
-    Run run = submitOnce(idempotencyKey, content, () -> fitToDataset(model, request, spec));
+      @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
+    Run run =
+        submitOnce(idempotencyKey, content(model, request), () -> fitToDataset(model, request));
     return new SubmitAnswer(
         run.id(),
         "accepted",
         run.state(),
         Route.RUN.with(run.id()),
         Route.LOG_STREAM.path() + "?run=" + run.id());
+  }
+
+  /** Its hash identifies the request, so it must depend on neither the dataset nor the choice. */
+  private static Object content(@Nullable ModelType model, TaskRequest request) {
+    if (model == null) {
+      return List.of(ModelType.AUTO, request);
+    }
+    RunSpec spec = request.toSpec(model);
+    Integer priority = request.priority();
+    return priority == null || priority == 0 ? spec : List.of(spec, priority);
   }
 
   /** Submits a run with the settings of another one. {@link #submit} explains the key. */
@@ -98,10 +116,7 @@ public final class SubmissionService {
         List.of(parent, body),
         () -> {
           NewRun derived = newRun.apply(requireRun(parent.runId()));
-          Optional<DatasetView> known =
-              datasets.find(derived.spec().dataset(), /* needed= */ false);
-          known.ifPresent(dataset -> DatasetCompatibility.check(derived.spec(), dataset));
-          return known.map(DatasetView::name).map(derived::withDatasetName).orElse(derived);
+          return checked(derived, datasets.find(derived.spec().dataset(), /* needed= */ false));
         });
   }
 
@@ -170,12 +185,20 @@ public final class SubmissionService {
   }
 
   /** Fills in the defaults for the dataset, and refuses settings that it does not allow. */
-  private NewRun fitToDataset(ModelType model, TaskRequest request, RunSpec spec) {
-    boolean needsDefaults = request.epochs() == null || request.batchSize() == null;
-    Optional<DatasetView> known = datasets.find(spec.dataset(), needsDefaults);
-    RunSpec fitted = known.map(dataset -> request.toSpec(model, dataset)).orElse(spec);
-    known.ifPresent(dataset -> DatasetCompatibility.check(fitted, dataset));
-    NewRun newRun = new NewRun(fitted, null, null, request.priority());
-    return known.map(DatasetView::name).map(newRun::withDatasetName).orElse(newRun);
+  private NewRun fitToDataset(@Nullable ModelType model, TaskRequest request) {
+    boolean needsDefaults =
+        model == null
+            || request.epochs() == null
+            || request.batchSize() == null
+            || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
+    Optional<TrainingData> known = datasets.find(request.datasetOrDefault(), needsDefaults);
+    RunSpec fitted =
+        settings.complete(model, request, GivenSettings.of(request), known.orElse(null));
+    return checked(new NewRun(fitted, null, null, request.priority()), known);
+  }
+
+  private static NewRun checked(NewRun run, Optional<TrainingData> known) {
+    known.ifPresent(data -> DatasetCompatibility.check(run.spec(), data));
+    return known.map(data -> run.withDatasetName(data.view().name())).orElse(run);
   }
 }

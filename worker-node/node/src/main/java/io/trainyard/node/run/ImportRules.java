@@ -76,7 +76,8 @@ final class ImportRules {
 
   private static RunSpec spec(RunView view) {
     Hyperparameters settings = view.hyperparameters();
-    return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags());
+    return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
+        .withChoice(view.choice());
   }
 
   /** The checkpoint to continue from, if the bundle contained it. */

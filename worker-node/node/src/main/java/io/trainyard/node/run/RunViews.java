@@ -92,7 +92,8 @@ public final class RunViews {
         run.submission().trial(),
         explained.coded(),
         workers(progress, result),
-        progress == null ? null : progress.workerLimit());
+        progress == null ? null : progress.workerLimit(),
+        run.spec().choice());
   }
 
   private static @Nullable Integer workers(

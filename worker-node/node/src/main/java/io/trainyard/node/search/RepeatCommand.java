@@ -1,5 +1,6 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -24,8 +25,7 @@ final class RepeatCommand {
     words.add("--dataset " + quoted(spec.dataset()));
     Hyperparameters settings = withEpochsLearned(trial);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {
-      boolean basic = !HyperparameterCatalog.additional().contains(known);
-      if (basic || settings.additional().containsKey(known.key())) {
+      if (isNeeded(known, settings)) {
         words.add(known.option() + " " + quoted(text(known, settings, spec.model())));
       }
     }
@@ -33,6 +33,17 @@ final class RepeatCommand {
       words.add("--workers " + spec.workers());
     }
     return String.join(" ", words);
+  }
+
+  /** The defaults with an encoder are not those of an MLP, which the settings leave out. */
+  private static boolean isNeeded(HyperparameterDefinition<?> known, Hyperparameters settings) {
+    boolean ofHead =
+        Encoder.of(settings).isPresent()
+            && known.defaultOf(ModelType.MLP).isPresent()
+            && known.group() != HyperparameterDefinition.Group.AUGMENTATION;
+    return ofHead
+        || !HyperparameterCatalog.additional().contains(known)
+        || settings.additional().containsKey(known.key());
   }
 
   /** A search whose time is used up shortens its last trials. */

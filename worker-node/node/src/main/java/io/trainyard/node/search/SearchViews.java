@@ -1,5 +1,6 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -86,7 +87,16 @@ public final class SearchViews {
         best.map(BestTrial::score).map(Score::accuracyOf).orElse(null),
         label(search, registry),
         best.map(trial -> RepeatCommand.of(trial.run())).orElse(null),
-        trials);
+        trials,
+        commonEncoder(spec),
+        spec.run().choice());
+  }
+
+  private static @Nullable String commonEncoder(SearchSpec spec) {
+    boolean varied =
+        spec.space().keySet().stream()
+            .anyMatch(HyperparameterCatalog.ENCODER.key()::equalsIgnoreCase);
+    return varied ? null : Encoder.of(spec.run().hyperparameters()).map(Encoder::key).orElse(null);
   }
 
   private static Duration activeTime(Search search, Instant until) {

@@ -2,12 +2,12 @@ package io.trainyard.node.service;
 
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import java.util.List;
 
 /**
@@ -35,8 +35,8 @@ public interface Datasets {
   /** Some of its training items. */
   SampleList samples(String ref);
 
-  /** The default hyperparameters of each model type, or why it cannot learn the dataset. */
-  DatasetDefaultsView defaults(String ref);
+  /** The manifest of the dataset with this complete id. */
+  DatasetManifest manifest(String id);
 
   /** Removes the dataset; if {@code ref} is one of several names, removes only this name. */
   void remove(String ref);

@@ -3,6 +3,7 @@ package io.trainyard.node.service;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
@@ -22,10 +23,15 @@ public interface Runs {
   /**
    * Submits a run. Returns once the journal has stored it.
    *
+   * @param model null to let the master choose it
    * @param idempotencyKey the same key and request always return the same run; null for a new run
    *     each time
    */
-  SubmitAnswer submit(ModelType model, TaskRequest request, @Nullable String idempotencyKey);
+  SubmitAnswer submit(
+      @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey);
+
+  /** The defaults of each model type for a dataset, and what a run without a type would get. */
+  DatasetDefaultsView defaults(String dataset);
 
   RunList list(RunQuery query);
 

@@ -3,12 +3,12 @@ package io.trainyard.node.http;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -86,8 +86,8 @@ record FakeDatasets(FakeBackend backend) implements Datasets {
   }
 
   @Override
-  public DatasetDefaultsView defaults(String ref) {
-    return backend.answer("defaults " + ref, Route.DATASET_DEFAULTS, DatasetDefaultsView.class);
+  public DatasetManifest manifest(String id) {
+    throw new UnsupportedOperationException("no route asks for a manifest");
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
@@ -24,12 +25,17 @@ import org.jspecify.annotations.Nullable;
 record FakeRuns(FakeBackend backend) implements Runs {
 
   @Override
-  public SubmitAnswer submit(ModelType model, TaskRequest request, @Nullable String key) {
-    request.toSpec(model);
+  public SubmitAnswer submit(@Nullable ModelType model, TaskRequest request, @Nullable String key) {
+    request.toSpec(model == null ? ModelType.MLP : model);
     return backend.answer(
         "submit " + model + " " + Json.text(request) + " " + key,
         Route.SEND_TASK,
         SubmitAnswer.class);
+  }
+
+  @Override
+  public DatasetDefaultsView defaults(String ref) {
+    return backend.answer("defaults " + ref, Route.DATASET_DEFAULTS, DatasetDefaultsView.class);
   }
 
   @Override

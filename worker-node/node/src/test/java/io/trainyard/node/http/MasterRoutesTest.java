@@ -80,7 +80,10 @@ class MasterRoutesTest {
   }
 
   private HttpResponse<String> call(Route route) throws Exception {
-    String[] words = new String[] {"cnn", "production"};
+    String[] words =
+        route.name().startsWith("ENCODER")
+            ? new String[] {"minilm", "tokenizer.json"}
+            : new String[] {"cnn", "production"};
     byte[] body = Golden.request(route).orElse(new byte[0]);
     return node.send(
         node.request(route.with(words))
@@ -94,7 +97,11 @@ class MasterRoutesTest {
         Stream.of(Route.values())
             .filter(route -> route.answers() != Route.Answers.WORKER)
             .filter(route -> route.method().equals("GET") && route != Route.LOG_STREAM)
-            .map(route -> route.with("x")));
+            .map(
+                route ->
+                    route == Route.ENCODER_FILE
+                        ? route.with("minilm", "tokenizer.json")
+                        : route.with("x")));
   }
 
   @ParameterizedTest

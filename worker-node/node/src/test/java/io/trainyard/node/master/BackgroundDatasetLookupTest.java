@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
@@ -14,7 +15,6 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
@@ -81,7 +81,7 @@ class BackgroundDatasetLookupTest {
     }
 
     @Override
-    public DatasetDefaultsView defaults(String ref) {
+    public DatasetManifest manifest(String id) {
       throw new UnsupportedOperationException();
     }
 

@@ -25,6 +25,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
+import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.search.SearchScenario;
@@ -42,7 +43,8 @@ class DerivedRunsTest {
   private final InMemoryJournal journal = new InMemoryJournal();
   private final InMemoryDatasets datasets = new InMemoryDatasets();
   private final ManualTimer timer = new ManualTimer();
-  private final SubmissionService submissions = new SubmissionService(journal, datasets, timer);
+  private final SubmissionService submissions =
+      new SubmissionService(journal, datasets, new FakeMeans().settings(), timer);
   private final DerivedRuns derivedRuns = new DerivedRuns(datasets);
   private final RunScenario scenario = journal.scenario;
 

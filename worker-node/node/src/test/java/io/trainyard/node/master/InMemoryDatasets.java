@@ -2,6 +2,8 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
@@ -9,7 +11,6 @@ import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -88,8 +89,9 @@ public final class InMemoryDatasets implements Datasets {
   }
 
   @Override
-  public DatasetDefaultsView defaults(String ref) {
-    throw new UnsupportedOperationException();
+  public DatasetManifest manifest(String id) {
+    DatasetSplit none = new DatasetSplit(0, List.of());
+    return DatasetManifest.ofPictures(itemShape, List.of(), false, none, none, none);
   }
 
   @Override

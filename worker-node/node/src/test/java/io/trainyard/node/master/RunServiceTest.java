@@ -16,6 +16,7 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.MetricSource;
@@ -39,7 +40,7 @@ class RunServiceTest {
   private RunService createService() {
     return new RunService(
         journal,
-        new SubmissionService(journal, new InMemoryDatasets(), timer),
+        new SubmissionService(journal, new InMemoryDatasets(), new FakeMeans().settings(), timer),
         workers,
         new WaitReasons(
             ref -> new DatasetReadiness.Answer.Ready(ref),

@@ -12,6 +12,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.run.Run;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SubmissionServiceTest {
   private final InMemoryJournal journal = new InMemoryJournal();
   private final InMemoryDatasets datasets = new InMemoryDatasets();
+  private final FakeMeans means = new FakeMeans();
   private final SubmissionService submissions =
-      new SubmissionService(journal, datasets, new ManualTimer());
+      new SubmissionService(journal, datasets, means.settings(), new ManualTimer());
 
   private Run submit(ModelType model, TaskRequest request) {
     return journal.scenario.run(submissions.submit(model, request, "key").runId());

@@ -76,7 +76,7 @@ final class JsonSchemas {
       boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
       ObjectNode property = of(component.getAnnotatedType());
       properties.set(component.getName(), nullable && !nullsLeftOut ? orNull(property) : property);
-      if (!nullable) {
+      if (!nullable && !isLeftOutIfEmpty(component)) {
         required.add(component.getName());
       }
     }
@@ -85,6 +85,11 @@ final class JsonSchemas {
     }
     schema.set("properties", properties);
     return schema;
+  }
+
+  private static boolean isLeftOutIfEmpty(RecordComponent component) {
+    JsonInclude include = component.getAccessor().getAnnotation(JsonInclude.class);
+    return include != null && include.value() == JsonInclude.Include.NON_EMPTY;
   }
 
   private ObjectNode alternatives(Class<?> type) {

@@ -160,6 +160,9 @@ public final class OpenApiDocument {
   }
 
   private Optional<ObjectNode> requestBody(Route route) {
+    if (route == Route.ENCODER_FILE_STORE) {
+      return Optional.of(EncoderDocs.requestBody());
+    }
     if (takesFiles(route)) {
       return Optional.of(
           route == Route.IMPORT ? TransferDocs.requestBody() : UploadBodyDocs.requestBody());
@@ -205,6 +208,7 @@ public final class OpenApiDocument {
   private static Optional<String> fileType(Route route) {
     return switch (route) {
       case LOG_STREAM -> Optional.of("text/event-stream");
+      case ENCODER_FILE -> Optional.of(EncoderDocs.FILE_TYPE);
       case METRICS -> Optional.of("text/plain");
       case DOCS -> Optional.of("text/html");
       case OPENAPI -> Optional.of("application/yaml");

@@ -111,6 +111,8 @@ public final class RouteDocs {
           MODEL_PREDICT,
           MODEL_PREDICTIONS ->
           ModelDocs.of(route);
+      case ENCODERS, ENCODER, ENCODER_FETCH, ENCODER_CANCEL, ENCODER_FILE, ENCODER_FILE_STORE ->
+          EncoderDocs.of(route);
       case EXPORT, IMPORT -> TransferDocs.of(route);
       case KAFKA_STATUS,
           TEST_PRODUCER,
@@ -132,6 +134,7 @@ public final class RouteDocs {
               "Train a model",
               "Submits a training run. `task_type` is the model type, in upper or lower case: "
                   + ModelType.overview(Locale.ENGLISH)
+                  + " With `auto`, the master chooses the model type, the encoder and the settings that the body leaves out; the run's `choice` says why."
                   + " The body and all of its fields are optional. The response arrives when Kafka"
                   + " has acknowledged the run; if Kafka has no quorum, the response is 503 within"
                   + " 10 s. A run that uses MNIST waits until the master has stored it if"

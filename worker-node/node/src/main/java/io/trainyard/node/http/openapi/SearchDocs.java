@@ -36,7 +36,7 @@ final class SearchDocs {
                       + " vary: a range such as `0.0001..0.01`, which is logarithmic if its ends"
                       + " differ by a factor of 10 or more, or options such as `0,0.2,0.5`; options"
                       + " that are lists are separated by a slash, such as `64,32/128`. `run` has"
-                      + " what all trials have in common. All trials are checked before the first"
+                      + " what all trials have in common. With `auto` as `model`, the master chooses it as for a run. All trials are checked before the first"
                       + " one starts. Repeating the request with the same `Idempotency-Key` returns"
                       + " the same search.")
               .withStatus(ACCEPTED)

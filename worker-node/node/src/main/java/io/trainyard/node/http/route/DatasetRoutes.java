@@ -36,10 +36,6 @@ public final class DatasetRoutes {
             Route.DATASET_SAMPLES,
             executors.shortCalls(),
             request -> datasets.samples(ref(request)))
-        .onExecutor(
-            Route.DATASET_DEFAULTS,
-            executors.shortCalls(),
-            request -> datasets.defaults(ref(request)))
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 

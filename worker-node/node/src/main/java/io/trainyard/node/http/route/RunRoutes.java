@@ -36,6 +36,10 @@ public final class RunRoutes {
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
         .onExecutor(Route.SEND_TASK, executor, this::submit)
+        .onExecutor(
+            Route.DATASET_DEFAULTS,
+            executor,
+            request -> runs.defaults(request.pathParameter("dataset")))
         .onExecutor(Route.RUNS, executor, this::list)
         .onExecutor(Route.RUN, executor, request -> runs.find(run(request)))
         .onExecutor(Route.RUN_REMOVE, executor, this::remove)
@@ -43,7 +47,7 @@ public final class RunRoutes {
   }
 
   private RouteResponse submit(RouteRequest request) {
-    ModelType model = ModelType.parse(request.pathParameter("task_type"));
+    ModelType model = ModelType.parseUnlessAuto(request.pathParameter("task_type")).orElse(null);
     TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
     SubmitAnswer accepted = runs.submit(model, settings, request.idempotencyKey());
     return RouteResponse.of(ACCEPTED, accepted).withLocation(accepted.location());

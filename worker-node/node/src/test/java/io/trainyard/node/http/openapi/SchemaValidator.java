@@ -56,7 +56,7 @@ final class SchemaValidator {
                     violations(document, property, field.getValue(), at + "." + field.getKey()));
               }
             });
-    if (value.isArray()) {
+    if (value.isArray() && !schema.get("items").isEmpty()) {
       value.forEach(
           item -> faults.addAll(violations(document, schema.get("items"), item, at + "[]")));
     }

@@ -1,23 +1,24 @@
-package io.trainyard.node.master;
+package io.trainyard.node.choice;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
-import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.UnsupportedShapeException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks that a run's model and settings fit its dataset. */
-final class DatasetCompatibility {
+public final class DatasetCompatibility {
   /** The reasons against a model type that do not apply to an MLP. */
   private static final Set<String> NEEDS_OTHER_ITEMS =
       Set.of(ReasonCode.MODEL_NEEDS_PICTURES.name(), ReasonCode.MODEL_NEEDS_ROWS.name());
@@ -25,8 +26,10 @@ final class DatasetCompatibility {
   private DatasetCompatibility() {}
 
   /** Throws UNSUPPORTED_SHAPE with the reason, or INVALID_HYPERPARAMETER with the field. */
-  static void check(RunSpec spec, DatasetView dataset) {
-    checkShape(spec, dataset);
+  public static void check(RunSpec spec, TrainingData data) {
+    DatasetView dataset = data.view();
+    Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data));
+    checkShape(spec, data);
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {
       throw TrainyardException.ofField(
@@ -41,6 +44,28 @@ final class DatasetCompatibility {
     }
     checkValidation(spec, dataset);
     checkAugmentation(spec, dataset);
+  }
+
+  static void checkEncoder(Encoder encoder, TrainingData data) {
+    if (data.fits(encoder)) {
+      return;
+    }
+    boolean pictures = encoder.input() == Encoder.Input.PICTURES;
+    List<String> fitting =
+        Stream.of(Encoder.values()).filter(data::fits).map(Encoder::key).toList();
+    throw TrainyardException.ofField(
+            ErrorCode.INVALID_HYPERPARAMETER,
+            HyperparameterCatalog.ENCODER.key(),
+            "The encoder %s takes %s, and this dataset has none. %s."
+                .formatted(
+                    encoder.key(),
+                    pictures ? "grey or colour pictures" : "texts",
+                    fitting.isEmpty()
+                        ? "Train without an encoder"
+                        : "Use " + Words.all(fitting, "or")))
+        .withReason(
+            pictures ? ReasonCode.ENCODER_NEEDS_PICTURES : ReasonCode.ENCODER_NEEDS_TEXTS,
+            encoder.key());
   }
 
   private static void checkValidation(RunSpec spec, DatasetView dataset) {
@@ -63,8 +88,10 @@ final class DatasetCompatibility {
 
   private static void checkAugmentation(RunSpec spec, DatasetView dataset) {
     int dimensions = dataset.itemShape().size();
-    if (dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-        && (dimensions == 2 || dimensions == 3)) {
+    boolean pictures =
+        dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
+            && (dimensions == 2 || dimensions == 3);
+    if (pictures && Encoder.of(spec.hyperparameters()).isEmpty()) {
       return;
     }
     HyperparameterCatalog.additional().stream()
@@ -73,11 +100,21 @@ final class DatasetCompatibility {
         .findFirst()
         .ifPresent(
             chosen -> {
-              throw unsuitable(
-                  ReasonCode.SETTING_NEEDS_PICTURES,
-                  chosen.key(),
-                  chosen.key() + " needs pictures, and this dataset has none.");
+              throw pictures
+                  ? notWithEncoder(chosen.key())
+                  : unsuitable(
+                      ReasonCode.SETTING_NEEDS_PICTURES,
+                      chosen.key(),
+                      chosen.key() + " needs pictures, and this dataset has none.");
             });
+  }
+
+  private static TrainyardException notWithEncoder(String key) {
+    return unsuitable(
+        ReasonCode.SETTING_NOT_WITH_ENCODER,
+        key,
+        key
+            + " changes the pictures in each epoch, but an encoder sees each picture only once. Leave it out, or train a CNN.");
   }
 
   /** Whether the run has another value than the default. */
@@ -92,15 +129,11 @@ final class DatasetCompatibility {
         .withReason(reason, key);
   }
 
-  private static void checkShape(RunSpec spec, DatasetView dataset) {
-    ModelType model = spec.model();
+  private static void checkShape(RunSpec spec, TrainingData data) {
     try {
-      NetworkLayout.of(
-              model, new ItemShape(dataset.itemShape()), dataset.classes(), spec.hyperparameters())
-          .checkTrainable();
+      data.checkTrainable(spec.model(), spec.hyperparameters());
     } catch (UnsupportedShapeException e) {
-      boolean table = dataset.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
-      if (!table || !NEEDS_OTHER_ITEMS.contains(e.codedReason().code())) {
+      if (!data.isTable() || !NEEDS_OTHER_ITEMS.contains(e.codedReason().code())) {
         throw e;
       }
       throw new TrainyardException(

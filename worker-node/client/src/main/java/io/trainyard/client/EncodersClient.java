@@ -1,0 +1,76 @@
+package io.trainyard.client;
+
+import io.trainyard.client.http.Call;
+import io.trainyard.client.http.Calls;
+import io.trainyard.client.http.CountedBody;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.encoder.EncoderList;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.io.FileNotFoundException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Requests about pretrained encoders, which they name as the hyperparameter {@code encoder} does.
+ * Blocking; thread-safe; failures are TrainyardExceptions.
+ */
+public final class EncodersClient {
+  private static final Duration UPLOADING = Duration.ofHours(6);
+
+  private final Calls calls;
+
+  EncodersClient(Calls calls) {
+    this.calls = calls;
+  }
+
+  public EncoderList list() {
+    return calls.json(Call.of(Route.ENCODERS), EncoderList.class);
+  }
+
+  public EncoderView find(String encoder) {
+    return calls.json(Call.of(Route.ENCODER, encoder), EncoderView.class);
+  }
+
+  /** Lets the master fetch the weights, and returns at once; {@link #find} shows the progress. */
+  public EncoderView fetch(String encoder) {
+    return calls.json(Call.of(Route.ENCODER_FETCH, encoder).asRepeatable(), EncoderView.class);
+  }
+
+  /** Ends the download of the weights. Runs that wait for them fail. */
+  public EncoderView cancel(String encoder) {
+    return calls.json(Call.of(Route.ENCODER_CANCEL, encoder).asRepeatable(), EncoderView.class);
+  }
+
+  /** Sends a local copy of one of the encoder's files; the master checks its hash. */
+  public EncoderView upload(
+      String encoder, WeightsFile file, Path copy, TransferProgress progress) {
+    try {
+      CountedBody body = new CountedBody(BodyPublishers.ofFile(copy), file.bytes(), progress);
+      Call call =
+          Call.of(Route.ENCODER_FILE_STORE, encoder, file.name())
+              .body("application/octet-stream", body);
+      return calls.json(call.asRepeatable().within(UPLOADING), EncoderView.class);
+    } catch (FileNotFoundException e) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, copy + " does not exist or cannot be read.", e);
+    }
+  }
+
+  /** Saves a stored file. The target is created or replaced only if the hash is right. */
+  public void download(String encoder, WeightsFile file, Path target, TransferProgress progress) {
+    Call call = Call.of(Route.ENCODER_FILE, encoder, file.name());
+    new FileDownload(calls, call, (part, hash) -> check(file, hash), progress).saveTo(target);
+  }
+
+  private static void check(WeightsFile file, String hash) {
+    if (!hash.equals(file.sha256())) {
+      throw new TrainyardException(
+          ErrorCode.INTERNAL,
+          "The downloaded bytes are not those of " + file.name() + "; please try again.");
+    }
+  }
+}

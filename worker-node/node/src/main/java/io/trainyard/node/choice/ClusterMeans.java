@@ -1,0 +1,19 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import java.util.Optional;
+
+/** What the cluster has for a new run at the moment. Blocking; safe for use by any thread. */
+public interface ClusterMeans {
+  /** How many workers are up. */
+  int workers();
+
+  /** How many of them could start a run. */
+  int freeWorkers();
+
+  /** Whether the cluster has the weights. */
+  boolean isStored(Encoder encoder);
+
+  /** Why it cannot get them, as a sentence; empty if it has them or can probably fetch them. */
+  Optional<String> whyUnavailable(Encoder encoder);
+}

@@ -1,0 +1,64 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.search.SearchRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The hyperparameters that a user has given, which the choice has to respect.
+ *
+ * @param values by key; for one that a search varies, the text of its range
+ */
+public record GivenSettings(Map<String, Object> values) {
+  static final GivenSettings NONE = new GivenSettings(Map.of());
+
+  public static GivenSettings of(TaskRequest request) {
+    return new GivenSettings(request.additional());
+  }
+
+  public static GivenSettings of(SearchRequest request) {
+    Map<String, Object> all = new HashMap<>(request.common().additional());
+    request
+        .space()
+        .forEach(
+            (name, range) ->
+                HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
+    return new GivenSettings(all);
+  }
+
+  /** The given encoder, or the first of those that a search tries. */
+  Optional<Encoder> encoder() {
+    return Stream.of(encoderText().split(","))
+        .flatMap(key -> Encoder.find(key.strip()).stream())
+        .findFirst();
+  }
+
+  /** The key of a setting that only a network from scratch can follow. */
+  Optional<String> againstEncoder() {
+    if (encoderText().equals(Encoder.NONE)) {
+      return Optional.of(HyperparameterCatalog.ENCODER.key());
+    }
+    return HyperparameterCatalog.additional().stream()
+        .filter(known -> values.containsKey(known.key()) && needsPixels(known))
+        .map(HyperparameterDefinition::key)
+        .findFirst();
+  }
+
+  private boolean needsPixels(HyperparameterDefinition<?> known) {
+    Optional<?> usual = known.defaultOf(ModelType.MLP);
+    return usual.isEmpty()
+        || (known.group() == HyperparameterDefinition.Group.AUGMENTATION
+            && !usual.get().equals(values.get(known.key())));
+  }
+
+  private String encoderText() {
+    return String.valueOf(values.get(HyperparameterCatalog.ENCODER.key()));
+  }
+}

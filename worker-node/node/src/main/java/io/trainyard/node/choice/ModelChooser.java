@@ -1,0 +1,134 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.node.choice.ChoiceSentence.Filled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the model type, the encoder and the defaults for one dataset, and says why. */
+record ModelChooser(TrainingData data, ClusterMeans cluster) {
+  /** What a worker computes on one core. */
+  private static final double GIGAFLOPS = 50;
+
+  /** If the accurate encoder takes longer, the fast one is chosen. */
+  private static final int PATIENCE_SECONDS = 300;
+
+  /** An encoder recognises nothing in pictures with a shorter side. */
+  private static final int FEWEST_PIXELS = 24;
+
+  private static final int TINY_PIXELS = 48;
+
+  /** Below this side, an encoder is clearly less accurate than it could be. */
+  private static final int ENOUGH_PIXELS = 128;
+
+  /** With so many tiny or grey pictures, encoding takes long and gains little. */
+  private static final int MANY_PICTURES = 5_000;
+
+  Recommendation choose(GivenSettings given) {
+    Optional<Encoder> wanted = given.encoder();
+    if (wanted.isPresent()) {
+      return withEncoder(wanted.get(), ChoiceSentence.CHOSE_GIVEN_ENCODER.with(wanted.get().key()));
+    }
+    if (data.isTable() && data.texts().isEmpty()) {
+      return fromScratch(ChoiceSentence.CHOSE_FOR_TABLE);
+    }
+    return given
+        .againstEncoder()
+        .map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key))
+        .orElseGet(() -> data.isTable() ? forTexts() : forPictures());
+  }
+
+  private Recommendation forTexts() {
+    boolean english = data.texts().stream().allMatch(TextColumn::english);
+    Encoder best = english ? Encoder.MINILM : Encoder.MULTILINGUAL_MINILM;
+    Filled why = ChoiceSentence.CHOSE_TEXT_ENCODER.with(best.key(), english ? 1 : 0);
+    return ifObtainable(best, why, Encoder.MULTILINGUAL_MINILM);
+  }
+
+  private Recommendation forPictures() {
+    if (!data.hasPictures()
+        || data.manifest().numberFormat() != NumberFormat.BYTE
+        || data.pictureSide() < FEWEST_PIXELS) {
+      return fromScratch(ChoiceSentence.CHOSE_FOR_OTHER_ITEMS);
+    }
+    if (data.hasDrawings()) {
+      return fromScratch(ChoiceSentence.CHOSE_FOR_DRAWINGS);
+    }
+    boolean plain = data.isGrey() || data.pictureSide() < TINY_PIXELS;
+    return plain && data.view().trainingItems() >= MANY_PICTURES
+        ? fromScratch(ChoiceSentence.CHOSE_FOR_PLAIN_PICTURES)
+        : forPhotos();
+  }
+
+  /** Counts busy workers, too, so that the next run gets the same encoder and its embeddings. */
+  private Recommendation forPhotos() {
+    Encoder accurate = Encoder.DINOV2_SMALL;
+    Encoder fast = Encoder.RESNET18;
+    double seconds = encodingSeconds(accurate, cluster.workers());
+    if (seconds <= PATIENCE_SECONDS) {
+      return ifObtainable(accurate, ChoiceSentence.CHOSE_PHOTO_ENCODER.with(accurate.key()), fast);
+    }
+    Filled why =
+        ChoiceSentence.CHOSE_FAST_ENCODER.with(fast.key(), accurate.key(), minutes(seconds));
+    return ifObtainable(fast, why, accurate);
+  }
+
+  /** A download of the substitute would fail like that of the best, so it has to be stored. */
+  private Recommendation ifObtainable(Encoder best, Filled why, Encoder substitute) {
+    Optional<String> obstacle = cluster.whyUnavailable(best);
+    if (obstacle.isEmpty()) {
+      return withEncoder(best, why);
+    }
+    return cluster.isStored(substitute)
+        ? withEncoder(
+            substitute, ChoiceSentence.CHOSE_STORED_ENCODER.with(substitute.key(), best.key()))
+        : fromScratch(ChoiceSentence.CHOSE_WITHOUT_WEIGHTS, obstacle.get());
+  }
+
+  private Recommendation withEncoder(Encoder encoder, Filled why) {
+    DatasetCompatibility.checkEncoder(encoder, data);
+    List<Filled> sentences = new ArrayList<>(List.of(why, encodingTime(encoder)));
+    if (data.hasPictures() && data.pictureSide() < ENOUGH_PIXELS) {
+      sentences.add(
+          ChoiceSentence.PICTURES_SMALL_FOR_ENCODER.with(
+              data.shape().length(1), data.shape().length(0)));
+    }
+    if (data.hasPictures() && data.isGrey()) {
+      sentences.add(ChoiceSentence.CNN_MAY_BE_BETTER.with());
+    }
+    return new Recommendation(
+        ModelType.MLP, data.defaults(encoder), ChoiceSentence.join(sentences));
+  }
+
+  /** The sentence gets the model type as its first value. */
+  private Recommendation fromScratch(ChoiceSentence why, String... moreValues) {
+    ModelType model = ModelSuitability.of(data).get(0).model();
+    Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
+    return new Recommendation(
+        model, data.defaults(model), ChoiceSentence.join(List.of(why.with(values))));
+  }
+
+  private Filled encodingTime(Encoder encoder) {
+    double seconds = encodingSeconds(encoder, cluster.freeWorkers());
+    long items = data.view().items();
+    return seconds <= 100
+        ? ChoiceSentence.ENCODING_SECONDS.with(items, 5 * (int) Math.ceil(seconds / 5))
+        : ChoiceSentence.ENCODING_MINUTES.with(items, minutes(seconds));
+  }
+
+  private double encodingSeconds(Encoder encoder, int workers) {
+    Embedding embedding = data.embedding(data.defaults(encoder)).orElseThrow();
+    return data.view().items() * embedding.gigaflopsPerItem() / (GIGAFLOPS * Math.max(1, workers));
+  }
+
+  private static int minutes(double seconds) {
+    return (int) Math.round(seconds / 60);
+  }
+}

@@ -1,0 +1,31 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.engine.model.UnsupportedShapeException;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds out which types of models can learn a dataset. */
+final class ModelSuitability {
+  private ModelSuitability() {}
+
+  /** The best type comes first, and those that cannot learn the dataset last. */
+  static List<ModelDefaultsView> of(TrainingData dataset) {
+    return ModelType.mostAccurateFirst().stream()
+        .map(model -> of(model, dataset))
+        .sorted(Comparator.comparing(defaults -> defaults.hyperparameters() == null))
+        .toList();
+  }
+
+  private static ModelDefaultsView of(ModelType model, TrainingData dataset) {
+    try {
+      Hyperparameters defaults = dataset.defaults(model);
+      dataset.checkTrainable(model, defaults);
+      return new ModelDefaultsView(model, defaults, null);
+    } catch (UnsupportedShapeException e) {
+      return new ModelDefaultsView(model, null, e.problem().detail(), e.codedReason());
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Completes what a user has asked for with what suits the dataset. Safe for use by any thread. */
+public record RunSettings(ClusterMeans cluster) {
+  /** The defaults of each model type, and what a request without one would get. */
+  public DatasetDefaultsView defaults(TrainingData data) {
+    return new DatasetDefaultsView(
+        data.view().id(),
+        ModelSuitability.of(data),
+        new ModelChooser(data, cluster).choose(GivenSettings.NONE));
+  }
+
+  /**
+   * The settings of a run. Those of the request win.
+   *
+   * @param model null to choose it
+   * @param data null for MNIST if it is not stored yet
+   */
+  public RunSpec complete(
+      @Nullable ModelType model,
+      TaskRequest request,
+      GivenSettings given,
+      @Nullable TrainingData data) {
+    if (model != null) {
+      return data == null
+          ? request.toSpec(model)
+          : request.toSpec(model, defaults(model, given, data));
+    }
+    Recommendation chosen =
+        data == null ? forMnist(given) : new ModelChooser(data, cluster).choose(given);
+    // The encoder "none" leads to a model type that may not have this setting.
+    TaskRequest rest =
+        chosen.model() == ModelType.MLP ? request : request.without(HyperparameterCatalog.ENCODER);
+    return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
+  }
+
+  private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
+    return given.encoder().map(data::defaults).orElseGet(() -> data.defaults(model));
+  }
+
+  private static Recommendation forMnist(GivenSettings given) {
+    ModelType model = given.encoder().isPresent() ? ModelType.MLP : ModelType.CNN;
+    ChoiceSentence.Filled why =
+        given
+            .encoder()
+            .map(encoder -> ChoiceSentence.CHOSE_GIVEN_ENCODER.with(encoder.key()))
+            .orElseGet(() -> ChoiceSentence.CHOSE_FOR_DRAWINGS.with(model.name()));
+    return new Recommendation(
+        model, Hyperparameters.defaultsOf(model), ChoiceSentence.join(List.of(why)));
+  }
+}

@@ -1,0 +1,86 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.model.NetworkLayout;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A stored dataset, as far as the settings of its runs depend on it. */
+public record TrainingData(DatasetView view, DatasetManifest manifest) {
+  /** The default hyperparameters of a model type that learns without an encoder. */
+  Hyperparameters defaults(ModelType model) {
+    if (model != ModelType.MLP || texts().isEmpty()) {
+      return Hyperparameters.defaultsOf(model, view);
+    }
+    // Hashed words are an embedding, too.
+    Hyperparameters head = defaults(Encoder.MINILM);
+    Map<String, Object> others = new HashMap<>(head.additional());
+    others.remove(HyperparameterCatalog.ENCODER.key());
+    return new Hyperparameters(
+        head.epochs(), head.batchSize(), head.learningRate(), head.seed(), others);
+  }
+
+  Hyperparameters defaults(Encoder encoder) {
+    return Hyperparameters.defaultsOf(encoder, view);
+  }
+
+  /** Throws an UnsupportedShapeException if the workers cannot train this network on it. */
+  void checkTrainable(ModelType model, Hyperparameters settings) {
+    ItemShape input = embedding(settings).map(step -> ItemShape.of(step.size())).orElse(shape());
+    NetworkLayout.of(model, input, view.classes(), settings).checkTrainable();
+  }
+
+  Optional<Embedding> embedding(Hyperparameters settings) {
+    return Embedding.of(settings, shape(), manifest.preparation());
+  }
+
+  boolean fits(Encoder encoder) {
+    return switch (encoder.input()) {
+      case PICTURES -> hasPictures();
+      case TEXTS -> !texts().isEmpty();
+    };
+  }
+
+  ItemShape shape() {
+    return new ItemShape(view.itemShape());
+  }
+
+  boolean isTable() {
+    return view.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
+  }
+
+  List<TextColumn> texts() {
+    return manifest.preparation() instanceof TablePreparation table ? table.texts() : List.of();
+  }
+
+  /** Whether the items are grey or colour pictures. */
+  boolean hasPictures() {
+    return !isTable() && shape().pictureChannels() > 0;
+  }
+
+  boolean isGrey() {
+    return shape().pictureChannels() == 1;
+  }
+
+  boolean hasDrawings() {
+    return PicturePreparationFinder.of(manifest).fit() == PicturePreparation.Fit.DRAWING;
+  }
+
+  /** The longer side of its pictures, in pixels. */
+  int pictureSide() {
+    return Math.max(shape().length(0), shape().length(1));
+  }
+}

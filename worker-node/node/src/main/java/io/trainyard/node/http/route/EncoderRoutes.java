@@ -1,0 +1,107 @@
+package io.trainyard.node.http.route;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderList;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.http.HttpLimits;
+import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.RouteRequest;
+import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.http.upload.RequestFolders;
+import io.trainyard.node.service.Encoders;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Routes for the pretrained encoders and the files of their weights. */
+public record EncoderRoutes(Encoders encoders, RequestFolders folders, HttpLimits limits) {
+  private static final int ACCEPTED = 202;
+
+  public void addTo(RouteHandlers handlers, RequestExecutor executor) {
+    handlers
+        .onExecutor(Route.ENCODERS, executor, request -> new EncoderList(encoders.list()))
+        .onExecutor(Route.ENCODER, executor, request -> encoders.find(encoder(request)))
+        .onExecutor(
+            Route.ENCODER_FETCH,
+            executor,
+            request ->
+                RouteResponse.of(ACCEPTED, encoders.fetch(encoder(request), Optional.empty())))
+        .onExecutor(Route.ENCODER_CANCEL, executor, request -> encoders.cancel(encoder(request)))
+        .onEventLoop(Route.ENCODER_FILE, this::send)
+        .onEventLoop(Route.ENCODER_FILE_STORE, this::receive);
+  }
+
+  /** The headers go with the first bytes, so that missing weights still get an error response. */
+  private void send(RoutingContext routing) {
+    WeightsFile file = file(encoder(routing), routing);
+    ResponseOutputStream out =
+        new ResponseOutputStream(
+            routing.vertx().getOrCreateContext(), routing.request(), limits.bodyTimeout());
+    out.beforeFirstByte(
+        () ->
+            routing
+                .response()
+                .putHeader("Content-Type", "application/octet-stream")
+                .putHeader("Content-Length", Long.toString(file.bytes())));
+    folders
+        .execute(
+            routing,
+            () -> {
+              encoders.copyTo(file, out);
+              out.flush();
+              return file;
+            })
+        .onSuccess(sent -> routing.response().end())
+        .onFailure(routing::fail);
+  }
+
+  private void receive(RoutingContext routing) {
+    Encoder encoder = encoder(routing);
+    WeightsFile file = file(encoder, routing);
+    folders
+        .withFolder(
+            routing,
+            folder -> {
+              Path content = folder.resolve(file.sha256());
+              return folders
+                  .bodyWriter(routing)
+                  .writeBody(content)
+                  .compose(saved -> folders.execute(routing, () -> store(encoder, file, content)));
+            })
+        .onSuccess(view -> RouteHandlers.send(routing, RouteResponse.ok(view)))
+        .onFailure(routing::fail);
+  }
+
+  private EncoderView store(Encoder encoder, WeightsFile file, Path content) throws IOException {
+    encoders.store(file, content);
+    return encoders.find(encoder);
+  }
+
+  private static Encoder encoder(RouteRequest request) {
+    return Encoder.parse(request.pathParameter("encoder"));
+  }
+
+  private static Encoder encoder(RoutingContext routing) {
+    return Encoder.parse(routing.pathParam("encoder"));
+  }
+
+  private static WeightsFile file(Encoder encoder, RoutingContext routing) {
+    List<String> names = encoder.files().stream().map(WeightsFile::name).toList();
+    int index = names.indexOf(routing.pathParam("file"));
+    if (index < 0) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "file",
+          encoder.key() + " has only " + Words.all(names, "and") + ".");
+    }
+    return encoder.files().get(index);
+  }
+}

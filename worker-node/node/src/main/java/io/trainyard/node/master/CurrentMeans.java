@@ -1,0 +1,30 @@
+package io.trainyard.node.master;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.service.Encoders;
+import java.util.Optional;
+
+/** The workers and weights that this master knows. */
+public record CurrentMeans(WorkerRegistry registry, Encoders encoders) implements ClusterMeans {
+  @Override
+  public int workers() {
+    return registry.countUp();
+  }
+
+  @Override
+  public int freeWorkers() {
+    return registry.countFree();
+  }
+
+  @Override
+  public boolean isStored(Encoder encoder) {
+    return encoders.find(encoder).state() == EncoderView.State.STORED;
+  }
+
+  @Override
+  public Optional<String> whyUnavailable(Encoder encoder) {
+    return encoders.whyUnavailable(encoder);
+  }
+}

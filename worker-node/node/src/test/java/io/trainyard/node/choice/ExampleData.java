@@ -1,0 +1,73 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Descriptions of datasets with two classes, of whose items 80 % are for training. */
+final class ExampleData {
+  private ExampleData() {}
+
+  static TrainingData pictures(long items, int side, int channels) {
+    return of(
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        items,
+        List.of(side, side, channels),
+        new PicturePreparation(PicturePreparation.Fit.PAD));
+  }
+
+  static TrainingData drawings(long items) {
+    return of(
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        items,
+        List.of(28, 28),
+        new PicturePreparation(PicturePreparation.Fit.DRAWING));
+  }
+
+  /** A table with a column of texts for each flag, which says whether they are in English. */
+  static TrainingData table(long items, Boolean... english) {
+    List<TextColumn> texts =
+        Stream.of(english).map(is -> new TextColumn("text", "Good.", is, 200, 80)).toList();
+    return of(
+        DatasetManifest.TABULAR_CLASSIFICATION,
+        items,
+        List.of(2),
+        new TablePreparation(List.of(), List.of(), true, "class", ",", texts));
+  }
+
+  private static TrainingData of(
+      String kind, long items, List<Integer> shape, Preparation preparation) {
+    List<String> labels = List.of("a", "b");
+    DatasetSplit training = new DatasetSplit(items * 8 / 10, List.of());
+    DatasetSplit tenth = new DatasetSplit(items / 10, List.of());
+    return new TrainingData(
+        new DatasetView(
+            "id",
+            "data",
+            "test",
+            false,
+            Instant.EPOCH,
+            shape,
+            2,
+            labels,
+            training.items(),
+            tenth.items(),
+            tenth.items(),
+            1,
+            1,
+            1,
+            1,
+            List.of(),
+            kind,
+            null),
+        new DatasetManifest(
+            kind, shape, 2, labels, false, null, null, training, tenth, tenth, preparation));
+  }
+}

@@ -1,0 +1,40 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** A cluster with two free workers and a network, until a test changes it. For one thread. */
+public final class FakeMeans implements ClusterMeans {
+  public final Set<Encoder> stored = EnumSet.noneOf(Encoder.class);
+  public boolean offline;
+  int workers = 2;
+  int freeWorkers = 2;
+
+  public RunSettings settings() {
+    return new RunSettings(this);
+  }
+
+  @Override
+  public int workers() {
+    return workers;
+  }
+
+  @Override
+  public int freeWorkers() {
+    return freeWorkers;
+  }
+
+  @Override
+  public boolean isStored(Encoder encoder) {
+    return stored.contains(encoder);
+  }
+
+  @Override
+  public Optional<String> whyUnavailable(Encoder encoder) {
+    return offline && !isStored(encoder)
+        ? Optional.of("No " + encoder.key() + ".")
+        : Optional.empty();
+  }
+}
