@@ -1,35 +1,87 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** The numbers of a row, followed by the embedding of each of its texts. */
+/**
+ * The numbers of a row, followed by the {@link HashedWords} of its texts and, with an encoder, by
+ * the embedding of each text, whose numbers have a mean square of 1.
+ */
 public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     implements Embedding {
-  @Override
-  public int size() {
-    return table.itemSize() + table.texts().size() * 384;
+  private static final int MAX_JOB_BYTES = 1_000_000;
+  private static final double JOB_GIGAFLOPS = 140;
+  private static final double BYTES_IN_TOKEN = 4;
+
+  /** The time of hashing, as the work that an encoder does in it. */
+  private static final double GIGAFLOPS_OF_WORDS = 0.01;
+
+  /** How many tokens of a text an encoder reads, as its publisher says. */
+  public static int maxTokens(Encoder encoder) {
+    return encoder == Encoder.MINILM ? 256 : 128;
   }
 
   @Override
+  public int size() {
+    int embeddings = table.texts().size() * encoder.map(Encoder::embeddingSize).orElse(0);
+    return table.itemSize() + HashedWords.SIZE + embeddings;
+  }
+
+  /** Names the layout, too, because a chunk does not say where its numbers end. */
+  @Override
   public String id() {
-    return "SKELETON";
+    return "%s/1/%s+%s"
+        .formatted(
+            encoder.map(Encoder::key).orElse("words"),
+            table.itemSize(),
+            table.texts().stream().map(text -> "" + text.bytes()).collect(Collectors.joining("+")));
   }
 
   @Override
   public int itemsPerJob() {
-    return 64;
+    int fitting = MAX_JOB_BYTES / Float.BYTES / size();
+    return (int) Math.max(1, Math.min(fitting, JOB_GIGAFLOPS / gigaflopsPerItem()));
   }
 
   @Override
   public double gigaflopsPerItem() {
-    return 1;
+    return table.texts().stream()
+        .mapToDouble(text -> GIGAFLOPS_OF_WORDS + encoder.map(e -> gigaflops(e, text)).orElse(0.0))
+        .sum();
+  }
+
+  private static double gigaflops(Encoder encoder, TextColumn text) {
+    int layers = encoder == Encoder.MINILM ? 6 : 12;
+    double width = encoder.embeddingSize();
+    double tokens = Math.min(maxTokens(encoder), 4 + text.meanBytes() / BYTES_IN_TOKEN);
+    return layers * tokens * (24 * width * width + 4 * tokens * width) / 1e9;
   }
 
   @Override
   public Embedder open(WeightsSource weights) throws IOException {
-    throw new UnsupportedOperationException("SKELETON");
+    return new TextEmbedder(
+        this, encoder.isPresent() ? SentenceEncoder.open(encoder.get(), weights) : null);
+  }
+
+  /**
+   * Adds the encoder with its weights to a graph from {@link OnnxGraph#forEncoders}.
+   *
+   * @param tokens for each text column a tensor of token ids, in which -1 is padding
+   * @return the embeddings of each column; none without an encoder
+   */
+  public List<String> addTo(OnnxGraph graph, List<String> tokens, WeightsSource weights)
+      throws IOException {
+    if (encoder.isEmpty()) {
+      return List.of();
+    }
+    SafetensorsFile file =
+        SafetensorsFile.containedIn(graph, weights.path(encoder.get().files().get(0)));
+    return tokens.stream().map(ids -> SentenceEncoder.add(encoder.get(), file, ids)).toList();
   }
 }

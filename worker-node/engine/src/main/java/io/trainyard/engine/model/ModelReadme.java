@@ -44,9 +44,22 @@ final class ModelReadme {
       ```
       """;
 
+  private static final String HEAD_ONLY =
+      """
+
+      ## Use the model without Trainyard
+
+      This file holds only the network that learned. It takes %d numbers, which an encoder computes from an item.
+      `trainyard model download` gives it together with that encoder and a program that runs both.
+      """;
+
   private ModelReadme() {}
 
   static String of(ModelProvenance provenance) {
+    if (provenance.embedding().isPresent()) {
+      return ReadmeText.start(provenance)
+          + HEAD_ONLY.formatted(provenance.layout().itemShape().size());
+    }
     if (provenance.preparation() instanceof TablePreparation table) {
       return TableModelReadme.of(provenance, table);
     }

@@ -19,12 +19,15 @@ final class ByteItemInput {
 
   /** Adds the input and returns the items as the network takes them. */
   static String add(OnnxGraph graph, NetworkLayout layout) {
-    ItemShape shape = layout.itemShape();
+    return inNetworkOrder(graph, layout, scaled(graph, layout.itemShape()));
+  }
+
+  /** Adds the input and returns its numbers as floats from 0 to 1. */
+  static String scaled(OnnxGraph graph, ItemShape shape) {
     String bytes = graph.input(nameFor(shape), TensorType.UINT8, shape.dimensions());
     String floats =
         graph.add("Cast", List.of(bytes), OnnxAttribute.of("to", TensorType.FLOAT.number()));
-    String scaled = graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
-    return inNetworkOrder(graph, layout, scaled);
+    return graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
   }
 
   private static String inNetworkOrder(OnnxGraph graph, NetworkLayout layout, String items) {

@@ -127,7 +127,7 @@ final class ColumnInputs {
 
   /** For each number of an item, its place after all numeric columns and then all others. */
   private long[] order(TablePreparation table) {
-    long[] order = new long[table.itemSize()];
+    long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
     int at = 0;
     int number = 0;
     int category = numbers.size();

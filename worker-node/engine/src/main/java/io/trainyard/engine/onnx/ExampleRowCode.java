@@ -59,11 +59,11 @@ final class ExampleRowCode {
   }
 
   /** Three backticks would end the program in the README. */
-  private static String text(String value) {
+  static String text(String value) {
     return new String(Json.bytes(value), StandardCharsets.UTF_8).replace("`", "\\u0060");
   }
 
-  private static String ascii(String source) {
+  static String ascii(String source) {
     StringBuilder ascii = new StringBuilder();
     for (int i = 0; i < source.length(); i++) {
       char c = source.charAt(i);

@@ -3,6 +3,10 @@ package io.trainyard.engine.onnx;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -10,6 +14,7 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,14 +30,13 @@ final class OnnxConverter {
    *
    * @param preparation how items are made from rows or pictures
    */
-  static ModelProto of(ModelParameters model, Preparation preparation) {
+  static ModelProto of(ModelParameters model, Preparation preparation, WeightsSource weights)
+      throws IOException {
     ModelProvenance provenance = model.provenance();
     NetworkLayout layout = provenance.layout();
-    OnnxGraph graph = new OnnxGraph();
-    String items =
-        preparation instanceof TablePreparation table
-            ? ColumnInputs.add(graph, table)
-            : ByteItemInput.add(graph, layout);
+    OnnxGraph graph =
+        provenance.embedding().isPresent() ? OnnxGraph.forEncoders() : new OnnxGraph();
+    String items = items(graph, provenance, preparation, weights);
     String probabilities =
         NetworkLayers.add(
             graph,
@@ -43,6 +47,31 @@ final class OnnxConverter {
     graph.output(
         "probabilities", probabilities, TensorType.FLOAT, List.of(layout.target().outputs()));
     return graph.toModel(provenance.versions().trainyard(), metadata(provenance));
+  }
+
+  /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */
+  static ModelProto encoder(
+      ModelProvenance provenance, Preparation preparation, WeightsSource weights)
+      throws IOException {
+    OnnxGraph graph = OnnxGraph.forEncoders();
+    String items = items(graph, provenance, preparation, weights);
+    graph.output("features", items, TensorType.FLOAT, provenance.layout().itemShape().dimensions());
+    return graph.toModel(provenance.versions().trainyard(), Map.of());
+  }
+
+  private static String items(
+      OnnxGraph graph, ModelProvenance provenance, Preparation preparation, WeightsSource weights)
+      throws IOException {
+    Embedding step = provenance.embedding().orElse(null);
+    if (step instanceof PictureEmbedding pictures) {
+      return pictures.addTo(graph, ByteItemInput.scaled(graph, pictures.picture()), weights);
+    }
+    if (step instanceof TextEmbedding texts) {
+      return new TextInputs(texts).add(graph, weights);
+    }
+    return preparation instanceof TablePreparation table
+        ? ColumnInputs.add(graph, table)
+        : ByteItemInput.add(graph, provenance.layout());
   }
 
   private static String labels(OnnxGraph graph, ModelProvenance provenance, String probabilities) {

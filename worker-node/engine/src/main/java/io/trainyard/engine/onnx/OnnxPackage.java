@@ -7,13 +7,23 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.archive.StoredZipWriter;
+import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelParameters;
+import io.trainyard.engine.model.ModelProvenance;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import onnx.Onnx.ModelProto;
 
 /**
  * Writes a zip with a model in ONNX format, a page that shows how to use it, and the programs on
@@ -26,21 +36,49 @@ public final class OnnxPackage {
    * Writes the zip without closing the stream. The same model always gives the same bytes.
    *
    * @param preparation how the model's items are made from rows or pictures
+   * @param weights asked only for a model with an encoder, and before anything is written
    */
-  public static void write(ModelParameters model, Preparation preparation, OutputStream to)
+  public static void write(
+      ModelParameters model, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
-    ExamplePrograms programs = programs(model.provenance().layout().itemShape(), preparation);
+    ExamplePrograms programs = programs(model.provenance(), preparation);
+    ModelProto graph = OnnxConverter.of(model, preparation, weights);
+    Map<String, Path> tokenizer = tokenizer(model.provenance(), weights);
     StoredZipWriter zip = new StoredZipWriter(to);
-    zip.add("model.onnx", OnnxConverter.of(model, preparation)::writeTo);
+    zip.add("model.onnx", graph::writeTo);
     add(zip, "README.md", OnnxReadme.of(model.provenance(), preparation, programs));
     add(zip, "classify.py", programs.python());
     add(zip, "classify.mjs", programs.javaScript());
     add(zip, "Classify.java", programs.java());
+    addFilesOfPrograms(zip, preparation, tokenizer);
+    zip.finish();
+  }
+
+  /** The files of the model's encoder besides its weights, by name. */
+  static Map<String, Path> tokenizer(ModelProvenance provenance, WeightsSource weights)
+      throws IOException {
+    List<WeightsFile> files =
+        Encoder.of(provenance.hyperparameters()).map(Encoder::files).orElse(List.of());
+    return files.size() < 2 ? Map.of() : Map.of(files.get(1).name(), weights.path(files.get(1)));
+  }
+
+  static void addFilesOfPrograms(
+      StoredZipWriter zip, Preparation preparation, Map<String, Path> tokenizer)
+      throws IOException {
+    for (Map.Entry<String, Path> file : tokenizer.entrySet()) {
+      zip.add(file.getKey(), out -> Files.copy(file.getValue(), out));
+    }
     if (preparation instanceof TablePreparation table && !ColumnInputs.isSeparate(table)) {
       addNames(zip, "numbers.txt", NumberInput.class, table);
       addNames(zip, "texts.txt", CategoryInput.class, table);
     }
-    zip.finish();
+  }
+
+  static ExamplePrograms programs(ModelProvenance provenance, Preparation preparation) {
+    ExamplePrograms programs = programs(new ItemShape(provenance.itemShape()), preparation);
+    return provenance.embedding().orElse(null) instanceof TextEmbedding texts
+        ? new TextExamplePrograms(texts).addTo(programs)
+        : programs;
   }
 
   private static ExamplePrograms programs(ItemShape shape, Preparation preparation) {
@@ -66,7 +104,7 @@ public final class OnnxPackage {
     }
   }
 
-  private static void add(StoredZipWriter zip, String name, String text) throws IOException {
+  static void add(StoredZipWriter zip, String name, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     zip.add(name, out -> out.write(bytes));
   }

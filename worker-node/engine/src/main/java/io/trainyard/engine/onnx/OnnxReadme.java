@@ -8,13 +8,22 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.model.ModelProvenance;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes the page beside an ONNX file, which shows how to use it. */
 final class OnnxReadme {
+  /** The versions with which the Java programs are tested. */
+  static final String ONNX_RUNTIME = "1.23.2";
+
+  static final String TOKENIZERS = "`ai.djl.huggingface:tokenizers:0.29.0`";
+
   private static final String TEXT =
       """
       # %s model as ONNX
@@ -46,7 +55,7 @@ final class OnnxReadme {
       %s```
 
       ## Java
-      `java -cp onnxruntime-1.22.0.jar Classify.java%s` with Java 17 or later, and the library
+      `java -cp %s Classify.java%s` with Java 17 or later, and the library
       `com.microsoft.onnxruntime:onnxruntime` from Maven Central%s:
 
       ```java
@@ -56,31 +65,78 @@ final class OnnxReadme {
   private OnnxReadme() {}
 
   static String of(ModelProvenance provenance, Preparation preparation, ExamplePrograms programs) {
-    ItemShape shape = provenance.layout().itemShape();
+    ItemShape shape = new ItemShape(provenance.itemShape());
+    Optional<TextInputs> texts = textInputs(provenance);
+    boolean tokens = texts.flatMap(inputs -> inputs.step().encoder()).isPresent();
     boolean table = preparation instanceof TablePreparation;
     boolean pictures = !table && shape.pictureChannels() > 0;
-    String argument = table ? "" : pictures ? " PICTURE" : " ITEM";
+    String argument = argument(provenance, preparation);
     return TEXT.formatted(
         provenance.model(),
-        preparation instanceof TablePreparation columns ? inputs(columns) : input(shape),
+        inputRows(provenance, preparation),
         outputName("label", preparation),
         outputName("probabilities", preparation),
         provenance.classes(),
         provenance.labels().stream().map(OnnxReadme::plain).collect(Collectors.joining(", ")),
-        about(shape, preparation),
-        pictures ? " pillow" : "",
+        aboutItems(provenance, preparation),
+        pictures ? " pillow" : tokens ? " tokenizers" : "",
         argument,
         programs.python(),
-        pictures ? " sharp" : "",
+        pictures
+            ? " sharp"
+            : (texts.isPresent() ? " crc-32" : "") + (tokens ? " @huggingface/tokenizers" : ""),
         argument,
         pictures ? " and take the pixels from a canvas" : "",
         programs.javaScript(),
+        tokens ? "CLASSPATH" : "onnxruntime-" + ONNX_RUNTIME + ".jar",
         argument,
         pictures && ((PicturePreparation) preparation).fit() != Fit.PAD
             ? ". The picture must have %d x %d pixels already"
                 .formatted(shape.length(1), shape.length(0))
-            : "",
+            : tokens ? ", and " + TOKENIZERS + " with its dependencies" : "",
         programs.java());
+  }
+
+  static String argument(ModelProvenance provenance, Preparation preparation) {
+    if (preparation instanceof TablePreparation table) {
+      return " TEXT".repeat(table.texts().size());
+    }
+    return new ItemShape(provenance.itemShape()).pictureChannels() > 0 ? " PICTURE" : " ITEM";
+  }
+
+  private static Optional<TextInputs> textInputs(ModelProvenance provenance) {
+    return provenance.embedding().orElse(null) instanceof TextEmbedding texts
+        ? Optional.of(new TextInputs(texts))
+        : Optional.empty();
+  }
+
+  /** The rows of a table with the columns kind, name, type and shape. */
+  static String inputRows(ModelProvenance provenance, Preparation preparation) {
+    if (!(preparation instanceof TablePreparation table)) {
+      return input(new ItemShape(provenance.itemShape()));
+    }
+    List<String> rows = new ArrayList<>();
+    if (!table.inputs().isEmpty()) {
+      rows.add(inputs(table));
+    }
+    textInputs(provenance).ifPresent(texts -> rows.add(texts.tableRows()));
+    return String.join("\n", rows);
+  }
+
+  /** The paragraphs about the inputs and the encoder. */
+  static String aboutItems(ModelProvenance provenance, Preparation preparation) {
+    List<String> paragraphs = new ArrayList<>();
+    if (!(preparation instanceof TablePreparation table && table.inputs().isEmpty())) {
+      paragraphs.add(about(new ItemShape(provenance.itemShape()), preparation));
+    }
+    textInputs(provenance).ifPresent(texts -> paragraphs.add(texts.about()));
+    Encoder.of(provenance.hyperparameters()).map(OnnxReadme::credit).ifPresent(paragraphs::add);
+    return String.join("\n\n", paragraphs);
+  }
+
+  private static String credit(Encoder encoder) {
+    return "The graph contains the pretrained weights of https://huggingface.co/%s, converted to ONNX. Their licence is %s."
+        .formatted(encoder.files().get(0).repository(), encoder.licence());
   }
 
   private static String input(ItemShape shape) {

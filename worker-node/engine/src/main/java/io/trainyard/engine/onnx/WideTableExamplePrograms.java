@@ -23,7 +23,8 @@ final class WideTableExamplePrograms {
               return np.array([[row.get(name.rstrip("\\n"), gap) for name in names]], kind)
 
       model = onnxruntime.InferenceSession("model.onnx")
-      label, probabilities = model.run(None, {INPUTS})
+      inputs = {INPUTS}
+      label, probabilities = model.run(None, inputs)
       print(label[0], probabilities[0].max())
       """;
 
@@ -37,8 +38,9 @@ final class WideTableExamplePrograms {
         const names = readFileSync(file, "utf8").trimEnd().split("\\n");
         return new ort.Tensor(type, names.map((name) => row[name] ?? gap), [1, names.length]);
       };
+      const inputs = {INPUTS};
       const model = await ort.InferenceSession.create("model.onnx");
-      const { label, probabilities } = await model.run({INPUTS});
+      const { label, probabilities } = await model.run(inputs);
       console.log(label.data[0], Math.max(...probabilities.data));
       """;
 
@@ -72,9 +74,9 @@ final class WideTableExamplePrograms {
 
   private static final String JAVA_TEXTS =
       """
-      String[] texts = Files.readAllLines(Path.of("texts.txt")).stream()
+      String[] cells = Files.readAllLines(Path.of("texts.txt")).stream()
               .map(name -> (String) row.getOrDefault(name, "")).toArray(String[]::new);
-          inputs.put("texts", OnnxTensor.createTensor(runtime, new String[][] {texts}));\
+          inputs.put("texts", OnnxTensor.createTensor(runtime, new String[][] {cells}));\
       """;
 
   private WideTableExamplePrograms() {}

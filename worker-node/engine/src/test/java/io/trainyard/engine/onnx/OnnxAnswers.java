@@ -9,6 +9,7 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.engine.model.TrainedModel;
+import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -19,8 +20,10 @@ record OnnxAnswers(String[] labels, float[][] probabilities) {
 
   /** Converts a model and asks it. Closes the inputs. */
   static OnnxAnswers of(TrainedModel model, Preparation preparation, Map<String, OnnxTensor> inputs)
-      throws OrtException {
-    byte[] file = OnnxConverter.of(TrainedSamples.parameters(model), preparation).toByteArray();
+      throws OrtException, IOException {
+    byte[] file =
+        OnnxConverter.of(TrainedSamples.parameters(model), preparation, TrainedSamples.NO_WEIGHTS)
+            .toByteArray();
     try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);
         OrtSession.Result result = session.run(inputs)) {
       return new OnnxAnswers(

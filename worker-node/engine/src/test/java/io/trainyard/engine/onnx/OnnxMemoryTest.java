@@ -37,7 +37,11 @@ class OnnxMemoryTest {
   private static long allocatedByExport(ModelParameters model) throws IOException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
-    OnnxPackage.write(model, new PicturePreparation(Fit.PAD), OutputStream.nullOutputStream());
+    OnnxPackage.write(
+        model,
+        new PicturePreparation(Fit.PAD),
+        TrainedSamples.NO_WEIGHTS,
+        OutputStream.nullOutputStream());
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 }

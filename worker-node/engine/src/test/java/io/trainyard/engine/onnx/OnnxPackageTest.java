@@ -129,7 +129,8 @@ class OnnxPackageTest {
   private void unpack(TrainedModel model, Preparation preparation) throws IOException {
     Path file = folder.resolve("package.zip");
     try (OutputStream out = Files.newOutputStream(file)) {
-      OnnxPackage.write(TrainedSamples.parameters(model), preparation, out);
+      OnnxPackage.write(
+          TrainedSamples.parameters(model), preparation, TrainedSamples.NO_WEIGHTS, out);
     }
     try (InputStream in = Files.newInputStream(file);
         ZipInputStream zip = new ZipInputStream(in)) {

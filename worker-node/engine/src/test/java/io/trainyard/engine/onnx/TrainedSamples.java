@@ -5,6 +5,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -23,6 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class TrainedSamples {
   private static final Hyperparameters HYPERPARAMETERS = new Hyperparameters(1, 16, 0.001, 7L);
   private static final int ITERATIONS = 10;
+
+  static final WeightsSource NO_WEIGHTS =
+      file -> {
+        throw new AssertionError("asked for " + file);
+      };
 
   private TrainedSamples() {}
 

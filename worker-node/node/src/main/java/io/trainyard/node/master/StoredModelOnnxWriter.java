@@ -38,7 +38,7 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
   @Override
   public void write(String modelId, OutputStream out) throws IOException {
     ModelParameters model = read(modelId);
-    OnnxPackage.write(model, preparations.apply(model.provenance()), out);
+    OnnxPackage.write(model, preparations.apply(model.provenance()), weights, out);
   }
 
   private ModelParameters read(String modelId) throws IOException {

@@ -1,0 +1,86 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Computes the embeddings of texts with a pretrained encoder. Not thread-safe. */
+final class SentenceEncoder implements AutoCloseable {
+  /** A text's padding depends on nothing but itself, so neither does its embedding. */
+  private static final int LENGTH_STEP = 4;
+
+  /** Enough for matrix products to reach their speed. */
+  private static final int TOKENS_IN_BATCH = 384;
+
+  private final Tokenizer tokenizer;
+  private final EncoderSession session;
+
+  private SentenceEncoder(Tokenizer tokenizer, EncoderSession session) {
+    this.tokenizer = tokenizer;
+    this.session = session;
+  }
+
+  static SentenceEncoder open(Encoder encoder, WeightsSource weights) throws IOException {
+    OnnxGraph graph = OnnxGraph.forEncoders();
+    SafetensorsFile file =
+        SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
+    String ids = EncoderSession.input(graph, TensorType.INT64, List.of(OnnxGraph.ANY_LENGTH));
+    Tokenizer tokenizer =
+        new Tokenizer(weights.path(encoder.files().get(1)), TextEmbedding.maxTokens(encoder));
+    try {
+      return new SentenceEncoder(
+          tokenizer, EncoderSession.open(file, add(encoder, file, ids), encoder.embeddingSize()));
+    } catch (IOException | RuntimeException e) {
+      tokenizer.close();
+      throw e;
+    }
+  }
+
+  /** Adds the encoder to the graph of its weights, and returns the embeddings. */
+  static String add(Encoder encoder, SafetensorsFile weights, String ids) {
+    return new EncoderLayers(weights)
+        .withLength(new BertGraph(weights).add(ids), Math.sqrt(encoder.embeddingSize()));
+  }
+
+  /** Texts of the same padded length go through the encoder together. */
+  float[][] embed(List<String> texts) {
+    List<long[]> ids = texts.stream().map(text -> padded(tokenizer.ids(text))).toList();
+    float[][] embeddings = new float[texts.size()][];
+    IntStream.range(0, ids.size())
+        .boxed()
+        .collect(Collectors.groupingBy(text -> ids.get(text).length))
+        .forEach(
+            (length, alike) -> {
+              int most = Math.max(1, TOKENS_IN_BATCH / length);
+              for (int first = 0; first < alike.size(); first += most) {
+                embed(alike.subList(first, Math.min(alike.size(), first + most)), ids, embeddings);
+              }
+            });
+    return embeddings;
+  }
+
+  private void embed(List<Integer> batch, List<long[]> ids, float[][] into) {
+    float[][] embeddings = session.run(batch.stream().map(ids::get).toArray(long[][]::new));
+    for (int i = 0; i < batch.size(); i++) {
+      into[batch.get(i)] = embeddings[i];
+    }
+  }
+
+  private static long[] padded(long[] ids) {
+    long[] padded = Arrays.copyOf(ids, (ids.length + LENGTH_STEP - 1) / LENGTH_STEP * LENGTH_STEP);
+    Arrays.fill(padded, ids.length, padded.length, BertGraph.PADDING);
+    return padded;
+  }
+
+  @Override
+  public void close() {
+    try (tokenizer) {
+      session.close();
+    }
+  }
+}
