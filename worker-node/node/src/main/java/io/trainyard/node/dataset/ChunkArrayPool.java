@@ -7,25 +7,25 @@ import java.util.concurrent.ArrayBlockingQueue;
  * Reuses the arrays of streamed chunks. A worker allocates arrays of this size in the old
  * generation, so new ones would fill its heap until a full collection. Thread-safe.
  */
-final class ChunkArrayPool {
+public final class ChunkArrayPool {
   /** One chunk is read or written to disk while the next one is loaded. */
   private static final int CAPACITY = 2;
 
   private final int fullChunkBytes;
   private final Queue<byte[]> unused = new ArrayBlockingQueue<>(CAPACITY);
 
-  ChunkArrayPool(int fullChunkBytes) {
+  public ChunkArrayPool(int fullChunkBytes) {
     this.fullChunkBytes = fullChunkBytes;
   }
 
   /** An array of exactly this size, with any content. */
-  byte[] take(int bytes) {
+  public byte[] take(int bytes) {
     byte[] array = bytes == fullChunkBytes ? unused.poll() : null;
     return array == null ? new byte[bytes] : array;
   }
 
   /** Leaves the array to the garbage collector if it has another size or the pool is full. */
-  void giveBack(byte[] array) {
+  public void giveBack(byte[] array) {
     if (array.length == fullChunkBytes) {
       unused.offer(array);
     }

@@ -2,6 +2,7 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
+import io.trainyard.node.dataset.ChunkArrayPool;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ final class EncodedChunks implements ChunkSource {
   private final ChunkReadRetryPolicy retry;
   private final long items;
   private final int itemsPerChunk;
+  private final ChunkArrayPool arrays;
 
   EncodedChunks(StoredEmbeddings stored, List<EncodingJob> jobs, ChunkReadRetryPolicy retry) {
     this.stored = stored;
@@ -25,6 +27,7 @@ final class EncodedChunks implements ChunkSource {
     this.retry = retry;
     this.items = jobs.stream().mapToLong(EncodingJob::items).sum();
     this.itemsPerChunk = stored.codec().itemsPerChunk();
+    this.arrays = new ChunkArrayPool(stored.codec().fullChunkBytes());
   }
 
   @Override
@@ -40,7 +43,7 @@ final class EncodedChunks implements ChunkSource {
         jobs.stream().filter(job -> job.position() < to && job.end() > from).toList();
     List<Optional<StoredEmbeddings.Result>> results = retry.call(() -> stored.read(parts).toList());
     int size = stored.recordBytes();
-    ByteBuffer chunk = ByteBuffer.allocate((int) (to - from) * size);
+    ByteBuffer chunk = ByteBuffer.wrap(arrays.take((int) (to - from) * size));
     for (int i = 0; i < parts.size(); i++) {
       EncodingJob job = parts.get(i);
       int first = (int) Math.max(0, from - job.position());
@@ -49,6 +52,11 @@ final class EncodedChunks implements ChunkSource {
       chunk.put(records, first * size, (end - first) * size);
     }
     return stored.codec().unpack(chunk.array());
+  }
+
+  @Override
+  public void recycle(Chunk chunk) {
+    arrays.giveBack(chunk.raw());
   }
 
   private static IOException lost() {

@@ -127,6 +127,35 @@ class BlobGarbageCollectorIT {
   }
 
   @Test
+  void deletesEmbeddingsWithTheirChunk() {
+    EmbeddingKey forgotten = embed(store.put(BlobKind.CHUNK, noise(21), Map.of()).id());
+    EmbeddingKey used = embed(store.put(BlobKind.CHUNK, noise(22), Map.of()).id());
+    EmbeddingKey removed = embed(store.put(BlobKind.CHUNK, noise(23), Map.of()).id());
+    named.add(used.chunkId());
+
+    store.remove(removed.chunkId());
+    assertThat(isStored(removed)).isFalse();
+    EmbeddingKey late = embed(removed.chunkId());
+    collectAt(Duration.ofHours(2));
+    assertThat(isStored(late)).isFalse();
+    assertThat(isStored(forgotten)).isTrue();
+    collectAt(Duration.ofHours(2).plus(DAY));
+
+    assertThat(isStored(forgotten)).isFalse();
+    assertThat(isStored(used)).isTrue();
+  }
+
+  private EmbeddingKey embed(String chunkId) {
+    EmbeddingKey key = new EmbeddingKey(chunkId, "step", 0, 1);
+    store.embeddings().write(key, new EmbeddingTable.Entry("worker-1", ByteBuffer.allocate(6)));
+    return key;
+  }
+
+  private boolean isStored(EmbeddingKey key) {
+    return store.embeddings().read(List.of(key)).get(0).isPresent();
+  }
+
+  @Test
   void deletesADroppedCheckpointFiveMinutesAfterItsMark() {
     String id = putAndDrop(8);
     String notInTheJournalYet =

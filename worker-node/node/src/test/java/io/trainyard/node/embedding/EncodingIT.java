@@ -1,0 +1,302 @@
+package io.trainyard.node.embedding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.Split;
+import io.trainyard.node.cache.RedisSettings;
+import io.trainyard.node.dataset.SplitChunks;
+import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.HelpStoppedException;
+import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.JobHelper;
+import io.trainyard.node.helper.JobOwner;
+import io.trainyard.node.helper.RedisExchange;
+import io.trainyard.node.store.BlobStore;
+import io.trainyard.node.store.CassandraSession;
+import io.trainyard.node.store.EmbeddingTable;
+import io.trainyard.node.testing.RealServices;
+import io.trainyard.node.testing.RealServicesExtension;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Workers that encode a dataset, with a real Cassandra and a real Redis. */
+@ExtendWith(RealServicesExtension.class)
+@SuppressWarnings("NullAway.Init")
+class EncodingIT {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  /** Longer than any test, so that one which waits for a claim to expire fails. */
+  private static final Duration LONG_CLAIM = Duration.ofMinutes(5);
+
+  /** Three chunks of 19, 19 and 12 training items, and one of 5 test items: six jobs. */
+  private final NumberedPictures pictures = new NumberedPictures(500, 50);
+
+  private final String runId = UUID.randomUUID().toString();
+  private final ExecutorService others = Executors.newCachedThreadPool();
+  private final AtomicBoolean helpersStopped = new AtomicBoolean();
+  private CassandraSession session;
+  private EmbeddingTable table;
+  private RedisExchange exchange;
+
+  @BeforeEach
+  void connect(RealServices services) {
+    SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    session = services.cassandra(meters);
+    table = new BlobStore(session, Clock.systemUTC(), meters).embeddings();
+    exchange = new RedisExchange(services.redisSettings(LIMIT));
+  }
+
+  @AfterEach
+  void disconnect() throws InterruptedException {
+    helpersStopped.set(true);
+    others.shutdown();
+    assertThat(others.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    exchange.close();
+    session.close();
+  }
+
+  @Test
+  void readsEachChunkOnceAndFreesTheEncoder() throws IOException {
+    assertThat(own("worker-1", () -> {})).hasSize(6).containsOnly("worker-1");
+
+    assertThat(pictures.chunksRead).hasValue(4);
+    assertThat(pictures.encodersOpened).hasValue(1);
+    assertThat(pictures.encodersClosed).hasValue(1);
+    assertComplete(pictures);
+  }
+
+  @Test
+  void aSecondRunFindsEverythingWithoutAChunkOrAnEncoder() throws IOException {
+    own("worker-1", () -> {});
+
+    assertThat(pictures.on("worker-2", table, () -> {}).missing(() -> {})).isEmpty();
+    assertComplete(pictures);
+    assertThat(pictures.chunksRead).hasValue(4);
+    assertThat(pictures.encodersOpened).hasValue(1);
+  }
+
+  @Test
+  void joinsTheResultsOfJobsIntoFullChunks() throws IOException {
+    NumberedPictures many = new NumberedPictures(2, 3_300);
+    try (EncodedDataset dataset = many.on("worker-1", table, () -> {})) {
+      dataset.missing(() -> {}).keySet().forEach(job -> dataset.run(job, () -> {}));
+
+      assertThat(dataset.chunks(Split.TRAINING).chunks()).isEqualTo(2);
+    }
+    assertComplete(many);
+  }
+
+  @Test
+  void computesADamagedRowAgain() throws IOException {
+    own("worker-1", () -> {});
+    session
+        .driver()
+        .execute(
+            "UPDATE trainyard.embeddings SET bytes = 0x010203 WHERE chunk_id = ? AND embedding = ? AND first_item = 12 AND items = 7",
+            pictures.manifest.training().chunks().get(1),
+            pictures.embedding.id());
+    assertThatThrownBy(() -> assertComplete(pictures))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("computes them again");
+
+    assertThat(own("worker-1", () -> {})).hasSize(1);
+
+    assertThat(pictures.itemsEncoded).hasValue(55 + 7);
+    assertComplete(pictures);
+  }
+
+  @Test
+  void aHelperDoesTheJobsThatTheOwnerHasNotClaimed() throws IOException {
+    AtomicBoolean ownerWorks = new AtomicBoolean();
+    var helper = help("worker-2", null, LONG_CLAIM, () -> waitFor(ownerWorks::get));
+
+    List<String> workers =
+        own(
+            "worker-1",
+            () -> {
+              ownerWorks.set(true);
+              waitFor(() -> missingJobs() == 1);
+            });
+
+    assertThat(workers).containsOnlyOnce("worker-1").hasSize(6).contains("worker-2");
+    assertThat(helper).succeedsWithin(LIMIT);
+    assertThat(pictures.itemsEncoded).hasValue(55);
+    assertThat(pictures.encodersClosed).hasValue(2);
+    assertComplete(pictures);
+  }
+
+  @Test
+  void theOwnerDoesTheJobOfAHelperThatIsLost() throws IOException {
+    AtomicBoolean frozen = new AtomicBoolean();
+    var unused =
+        help(
+            "worker-2",
+            null,
+            Duration.ofMillis(300),
+            () -> {
+              frozen.set(true);
+              waitFor(helpersStopped::get);
+            });
+
+    assertThat(own("worker-1", () -> waitFor(frozen::get))).hasSize(6).containsOnly("worker-1");
+
+    assertComplete(pictures);
+  }
+
+  @Test
+  void aHelperThatIsStoppedGivesItsJobBackWithoutFinishingIt() {
+    var helper = help("worker-2", null, LONG_CLAIM, () -> helpersStopped.set(true));
+
+    assertThat(own("worker-1", () -> waitFor(helper::isDone))).hasSize(6).containsOnly("worker-1");
+
+    assertThatThrownBy(helper::get).hasCauseInstanceOf(HelpStoppedException.class);
+    assertThat(pictures.encodersClosed).hasValue(2);
+  }
+
+  @Test
+  void aRunOfTwoWorkersHasOneHelper() {
+    var first = help("worker-2", 2, LONG_CLAIM, () -> {});
+    var second = help("worker-3", 2, LONG_CLAIM, () -> {});
+
+    own("worker-1", () -> waitFor(() -> missingJobs() <= 1));
+
+    waitFor(() -> first.isDone() || second.isDone());
+    assertThat(pictures.encodersOpened).hasValue(2);
+  }
+
+  @Test
+  void twoRunsOnTheSameDataEncodeEachItemOnce() {
+    Set<String> working = ConcurrentHashMap.newKeySet();
+    Function<String, List<String>> run =
+        worker ->
+            own(
+                worker,
+                () -> {
+                  working.add(worker);
+                  waitFor(() -> working.size() == 2);
+                });
+    Future<List<String>> other = others.submit(() -> run.apply("worker-2"));
+
+    assertThat(run.apply("worker-1")).contains("worker-1", "worker-2");
+
+    assertThat(other).succeedsWithin(LIMIT);
+    assertThat(pictures.itemsEncoded).hasValue(55);
+  }
+
+  @Test
+  void encodesAloneWithoutRedis() throws IOException {
+    exchange.close();
+    int port;
+    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = closed.getLocalPort();
+    }
+    exchange = new RedisExchange(new RedisSettings(URI.create("redis://127.0.0.1:" + port)));
+
+    assertThat(own("worker-1", () -> {})).hasSize(6);
+
+    assertComplete(pictures);
+  }
+
+  /** Encodes what is missing as the owner of a run; returns the worker of each job. */
+  private List<String> own(String worker, Runnable beforeItems) {
+    List<String> workers = new ArrayList<>();
+    ExchangeKeys keys = new ExchangeKeys(runId + worker, 1);
+    try (EncodedDataset dataset = pictures.on(worker, table, beforeItems)) {
+      new JobOwner(
+              new JobBoard(exchange, keys, worker, LONG_CLAIM),
+              dataset,
+              listener(workers),
+              System::nanoTime)
+          .finish(dataset.missing(() -> {}).keySet());
+    }
+    return workers;
+  }
+
+  private static JobOwner.Listener listener(List<String> workers) {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    return new JobOwner.Listener() {
+      @Override
+      public void step() {
+        assertThat(System.nanoTime() - deadline).as("time beyond the limit").isNegative();
+      }
+
+      @Override
+      public void await(Duration time) {
+        assertThat(time).isLessThan(JobBoard.CLAIM_TIME);
+      }
+
+      @Override
+      public void prepared() {}
+
+      @Override
+      public void done(String job, String worker) {
+        workers.add(worker);
+      }
+    };
+  }
+
+  /** Helps worker-1 once; the future completes when no job is left. */
+  private Future<?> help(
+      String worker, @Nullable Integer workers, Duration claim, Runnable beforeItems) {
+    JobBoard board = new JobBoard(exchange, new ExchangeKeys(runId + "worker-1", 1), worker, claim);
+    JobHelper helper = new JobHelper(board, workers, () -> pictures.on(worker, table, beforeItems));
+    return others.submit(
+        () -> waitFor(() -> helpersStopped.get() || helper.workOffJobs(helpersStopped::get)));
+  }
+
+  private int missingJobs() {
+    return pictures.on("observer", table, () -> {}).missing(() -> {}).size();
+  }
+
+  private static void waitFor(Callable<Boolean> condition) {
+    await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(LIMIT)
+        .until(condition);
+  }
+
+  /** Checks that every item has its own label and embedding, in the order of the dataset. */
+  private void assertComplete(NumberedPictures dataset) throws IOException {
+    for (Split split : Split.values()) {
+      ChunkSource chunks = dataset.on("reader", table, () -> {}).chunks(split);
+      int index = 0;
+      for (int number = 0; number < chunks.chunks(); number++) {
+        Chunk chunk = chunks.load(number);
+        for (int i = 0; i < chunk.items(); i++, index++) {
+          float[] numbers = chunk.content(i).numbers();
+          assertThat(chunk.label(i)).isEqualTo(index % NumberedPictures.CLASSES);
+          assertThat(new float[] {numbers[0], numbers[numbers.length - 1]}).containsOnly(index);
+        }
+      }
+      assertThat((long) index).isEqualTo(SplitChunks.of(dataset.manifest, split).split().items());
+    }
+  }
+}
