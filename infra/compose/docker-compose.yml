@@ -271,10 +271,21 @@ services:
       TRAINYARD_HTTP_ALLOWED_HOSTS: master
       TRAINYARD_KAFKA_ADVERTISED: "127.0.0.1:${KAFKA_1_PORT:-9092},127.0.0.1:${KAFKA_2_PORT:-9093},127.0.0.1:${KAFKA_3_PORT:-9094}"
       TRAINYARD_MNIST_DIR: /mnist
+      TRAINYARD_WEIGHTS_DIR: /weights
+      # For downloads. Without a value, a variable comes from the user's environment, if it is set there.
+      HF_ENDPOINT:
+      HTTPS_PROXY:
+      HTTP_PROXY:
+      NO_PROXY:
+      https_proxy:
+      http_proxy:
+      no_proxy:
     volumes:
       - master:/var/lib/trainyard
       - node-secrets:/run/trainyard:ro
       - ${TRAINYARD_MNIST_DIR:-./mnist}:/mnist:ro
+      # Compose needs a default that exists.
+      - ${TRAINYARD_WEIGHTS_DIR:-./mnist}:/weights:ro
     depends_on:
       first-start: {condition: service_completed_successfully}
       kafka-1: {condition: service_healthy}

@@ -19,15 +19,20 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.PredictRequest;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class ModelsClient {
@@ -206,6 +211,36 @@ public final class ModelsClient {
   public void download(String modelId, Path target, TransferProgress progress) {
     Call call = Call.of(Route.MODEL_CONTENT, modelId);
     new FileDownload(calls, call, (file, hash) -> check(modelId, hash), progress).saveTo(target);
+  }
+
+  /**
+   * Like {@link #download}, but a model that has an encoder comes with it, so that it can be used
+   * alone. Such a file is verified by the checksums of its zip entries.
+   */
+  public void downloadWithEncoder(String modelId, Path target, TransferProgress progress) {
+    // The master may first have to copy the weights from Cassandra.
+    Call call =
+        Call.of(Route.MODEL_CONTENT, modelId).query("withEncoder", "true").within(PREDICTION);
+    FileDownload.Check check =
+        (file, hash) -> {
+          if (hash.equals(modelId) || !hasEncoder(file)) {
+            check(modelId, hash);
+          }
+        };
+    new FileDownload(calls, call, check, progress).saveTo(target);
+  }
+
+  /** Reads all entries, which throws if one is damaged. */
+  private static boolean hasEncoder(Path file) throws IOException {
+    boolean found = false;
+    try (ZipInputStream zip =
+        new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        zip.transferTo(OutputStream.nullOutputStream());
+        found |= entry.getName().equals("encoder.onnx");
+      }
+    }
+    return found;
   }
 
   private static void check(String modelId, String hash) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "download",
     mixinStandardHelpOptions = true,
-    description = "Download the file of a model and verify its checksum.",
+    description = "Download the file of a model, with its encoder, and verify its checksum.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  trainyard model download last",
@@ -50,10 +50,10 @@ public final class ModelDownloadCommand extends ClusterCommand {
     ModelView view = ModelLookup.find(client, model);
     Path target = output == null ? Path.of(fileName(view)) : output;
     NewFileCheck.check(target, force);
-    client.models().download(view.id(), target, TransferProgress.NONE);
+    client.models().downloadWithEncoder(view.id(), target, TransferProgress.NONE);
     String text =
         "Model %s was saved as %s (%s)."
-            .formatted(view.id(), target, QuantityFormat.bytes(view.bytes()));
+            .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));
     context
         .terminal()
         .printSentences(

@@ -100,7 +100,9 @@ public final class MnistFinder {
     try {
       return file.matches(path);
     } catch (IOException e) {
-      log.atWarn().addKeyValue("file", path).setCause(e).log("A file of MNIST cannot be read");
+      log.atWarn()
+          .addKeyValue("file", path)
+          .log("A file of MNIST cannot be read: {}", e.toString());
       return false;
     }
   }

@@ -10,6 +10,7 @@ import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
@@ -37,9 +38,11 @@ public final class ModelService implements Models {
   }
 
   /** Converts stored models. */
-  @FunctionalInterface
   public interface OnnxWriter {
     void write(String modelId, OutputStream out) throws IOException;
+
+    /** See {@link Models#writeWithEncoder}. */
+    boolean writeWithEncoder(String modelId, OutputStream out) throws IOException;
   }
 
   public ModelService(Journal journal, Blobs blobs, OnnxWriter onnx) {
@@ -70,6 +73,12 @@ public final class ModelService implements Models {
   @Override
   public void copyTo(String model, OutputStream out) throws IOException {
     blobs.copyTo(modelIdOf(model), out);
+  }
+
+  @Override
+  public boolean writeWithEncoder(String model, OutputStream out) throws IOException {
+    ModelView view = find(model);
+    return view.model() == ModelType.MLP && onnx.writeWithEncoder(view.id(), out);
   }
 
   @Override

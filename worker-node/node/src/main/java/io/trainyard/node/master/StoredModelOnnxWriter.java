@@ -5,6 +5,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.onnx.ModelWithEncoder;
 import io.trainyard.engine.onnx.OnnxPackage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,17 +38,36 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
 
   @Override
   public void write(String modelId, OutputStream out) throws IOException {
-    ModelParameters model = read(modelId);
+    ModelParameters model = withFile(modelId, ModelFile::readParameters);
     OnnxPackage.write(model, preparations.apply(model.provenance()), weights, out);
   }
 
-  private ModelParameters read(String modelId) throws IOException {
+  @Override
+  public boolean writeWithEncoder(String modelId, OutputStream out) throws IOException {
+    return withFile(
+        modelId,
+        file -> {
+          ModelProvenance provenance = ModelFile.check(file);
+          if (provenance.embedding().isEmpty()) {
+            return false;
+          }
+          ModelWithEncoder.write(file, preparations.apply(provenance), weights, out);
+          return true;
+        });
+  }
+
+  @FunctionalInterface
+  private interface FileUse<T> {
+    T apply(Path file) throws IOException;
+  }
+
+  private <T> T withFile(String modelId, FileUse<T> use) throws IOException {
     Path copy = Files.createTempFile("trainyard-model", ".zip");
     try {
       try (OutputStream file = Files.newOutputStream(copy)) {
         blobs.copyTo(modelId, file);
       }
-      return ModelFile.readParameters(copy);
+      return use.apply(copy);
     } finally {
       Files.delete(copy);
     }

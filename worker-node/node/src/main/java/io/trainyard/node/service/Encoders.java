@@ -18,12 +18,10 @@ public interface Encoders {
   EncoderView find(Encoder encoder);
 
   /**
-   * Starts to fetch the weights, unless they are stored or on their way, and returns at once.
-   *
-   * @param folder the only place to take them from, on the master's computer. Without it, they come
-   *     from the folder in TRAINYARD_WEIGHTS_DIR, the local cache or the hub
+   * Starts to fetch the weights, unless they are stored or on their way, and returns at once. They
+   * come from the local cache, the folder in TRAINYARD_WEIGHTS_DIR or the hub.
    */
-  EncoderView fetch(Encoder encoder, Optional<Path> folder);
+  EncoderView fetch(Encoder encoder);
 
   /** Ends the fetch, if there is one. The runs that wait for it fail. */
   EncoderView cancel(Encoder encoder);

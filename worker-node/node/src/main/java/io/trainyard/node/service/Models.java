@@ -23,6 +23,13 @@ public interface Models {
   /** Writes the model file. Each part is verified before it is written. */
   void copyTo(String model, OutputStream out) throws IOException;
 
+  /**
+   * Writes a zip with the content of the model file and the encoder in front of the network.
+   *
+   * @return false, with nothing written, if the network takes items as they are
+   */
+  boolean writeWithEncoder(String model, OutputStream out) throws IOException;
+
   /** Writes a zip with the model in ONNX format and a page that shows how to use it. */
   void writeOnnx(String model, OutputStream out) throws IOException;
 

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -101,15 +100,11 @@ final class WeightsFetch {
     thread = current;
   }
 
-  /**
-   * Does the work. Blocking.
-   *
-   * @param folder the only place to take the files from
-   */
-  void run(List<WeightsFile> files, Optional<Path> folder) {
+  /** Does the work. Blocking. */
+  void run(List<WeightsFile> files) {
     runOn(Thread.currentThread());
     try {
-      fetch(files, folder);
+      fetch(files);
     } catch (WeightsUnavailableException e) {
       fail(e.sentence(encoder), Cause.UNAVAILABLE);
     } catch (InterruptedException e) {
@@ -129,7 +124,7 @@ final class WeightsFetch {
     }
   }
 
-  private void fetch(List<WeightsFile> files, Optional<Path> folder)
+  private void fetch(List<WeightsFile> files)
       throws WeightsUnavailableException, InterruptedException {
     List<WeightsFile> missing = files.stream().filter(file -> !store.has(file)).toList();
     long storedBefore = bytesOf(files) - bytesOf(missing);
@@ -142,11 +137,7 @@ final class WeightsFetch {
         Download.Progress progress =
             (bytes, of) ->
                 update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes));
-        found.put(
-            file,
-            folder.isPresent()
-                ? WeightsFinder.findIn(folder.get(), file)
-                : finder.find(file, progress));
+        found.put(file, finder.find(file, progress));
       }
       storeAll(found, storedBefore);
       LOG.atInfo().log("The weights of {} are stored", encoder.key());

@@ -4,13 +4,13 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.node.master.WeightsReadiness;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.weights.WeightsFetch.Cause;
 import io.trainyard.node.weights.WeightsFetch.Status;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -58,14 +58,14 @@ final class WeightsFetches implements WeightsReadiness {
   }
 
   /** Does nothing while a fetch is under way. */
-  synchronized void start(Encoder encoder, Optional<Path> folder) {
+  synchronized void start(Encoder encoder) {
     Latest last = latest.get(encoder);
     if (last == null || last.fetch().hasEnded()) {
-      replace(encoder, last, folder);
+      replace(encoder, last);
     }
   }
 
-  private Latest replace(Encoder encoder, @Nullable Latest last, Optional<Path> folder) {
+  private Latest replace(Encoder encoder, @Nullable Latest last) {
     Latest next =
         new Latest(
             newFetch.apply(encoder),
@@ -76,7 +76,7 @@ final class WeightsFetches implements WeightsReadiness {
     background.execute(
         () -> {
           synchronized (next.lock()) {
-            next.fetch().run(files.apply(encoder), folder);
+            next.fetch().run(files.apply(encoder));
           }
         });
     return next;
@@ -86,7 +86,7 @@ final class WeightsFetches implements WeightsReadiness {
   public synchronized Answer lookUp(String runId, Encoder encoder) {
     Latest current = latest.get(encoder);
     if (current == null || isOutdated(current, runId)) {
-      current = replace(encoder, current, Optional.empty());
+      current = replace(encoder, current);
     }
     Status status = current.fetch().status();
     if (status instanceof Status.Stored
@@ -110,15 +110,17 @@ final class WeightsFetches implements WeightsReadiness {
     if (!(status instanceof Status.Working working)) {
       return new StateExplanation(
           status instanceof Status.Failed ? waits + ": Cassandra does not answer" : waits,
-          new CodedReason("WEIGHTS_LOOKUP", List.of(encoder.key())));
+          CodedReason.of(ReasonCode.WEIGHTS_LOOKUP, encoder.key()));
     }
     boolean storing = working.state() == EncoderView.State.STORING;
     long done = working.doneBytes() / MEGA;
     long all = encoder.bytes() / MEGA;
     return new StateExplanation(
         "%s (%s %d of %d MB)".formatted(waits, storing ? "storing" : "downloading", done, all),
-        new CodedReason(
-            storing ? "WEIGHTS_STORING" : "WEIGHTS_DOWNLOADING",
-            List.of(encoder.key(), done, all)));
+        CodedReason.of(
+            storing ? ReasonCode.WEIGHTS_STORING : ReasonCode.WEIGHTS_DOWNLOADING,
+            encoder.key(),
+            done,
+            all));
   }
 }

@@ -49,21 +49,6 @@ public record WeightsFinder(
     }
   }
 
-  /** Returns a verified file from this folder alone. */
-  static Path findIn(Path named, WeightsFile file) throws WeightsUnavailableException {
-    WeightsFolder place = new WeightsFolder(named);
-    try {
-      Optional<Path> found = place.find(file);
-      if (found.isEmpty()) {
-        throw new WeightsUnavailableException(
-            place.whyNotFound(file), "name a folder that has the original files", null);
-      }
-      return found.get();
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
-  }
-
   /** Throws, within a few seconds, if {@link #find} is bound to fail for one of the files. */
   void probe(List<WeightsFile> files) throws WeightsUnavailableException, InterruptedException {
     requireRoom(files);

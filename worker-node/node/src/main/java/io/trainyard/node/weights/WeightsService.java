@@ -87,8 +87,8 @@ public final class WeightsService implements Encoders {
   }
 
   @Override
-  public EncoderView fetch(Encoder encoder, Optional<Path> folder) {
-    fetches.start(encoder, folder);
+  public EncoderView fetch(Encoder encoder) {
+    fetches.start(encoder);
     return find(encoder);
   }
 
@@ -186,7 +186,7 @@ public final class WeightsService implements Encoders {
   }
 
   private String startFetch(Encoder encoder) {
-    EncoderView view = fetch(encoder, Optional.empty());
+    EncoderView view = fetch(encoder);
     return "The master is fetching the weights of %s (%d of %d MB); try again in a moment."
         .formatted(view.name(), view.doneBytes() / 1_000_000, view.bytes() / 1_000_000);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.Task;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param startFrom checkpoint or model of another run to start from if there is no valid
  *     checkpoint; null for a new network
  * @param steering the changes to apply, see {@link io.trainyard.node.run.SteeringList#plan}
+ * @param failure why the run has to fail without training; usually null
  */
 public record AttemptSpec(
     String runId,
@@ -26,7 +28,20 @@ public record AttemptSpec(
     String datasetId,
     List<Checkpoint> checkpoints,
     @Nullable Checkpoint startFrom,
-    List<Steering> steering) {
+    List<Steering> steering,
+    @Nullable RunError failure) {
+  /** Creates an attempt that trains. */
+  public AttemptSpec(
+      String runId,
+      int attempt,
+      RunSpec spec,
+      String datasetId,
+      List<Checkpoint> checkpoints,
+      @Nullable Checkpoint startFrom,
+      List<Steering> steering) {
+    this(runId, attempt, spec, datasetId, checkpoints, startFrom, steering, null);
+  }
+
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
     steering = List.copyOf(steering);
@@ -43,6 +58,7 @@ public record AttemptSpec(
         task.datasetId(),
         newestFirst,
         run.submission().startFrom(),
-        run.steering().plan());
+        run.steering().plan(),
+        task.failure());
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.worker;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
@@ -121,6 +122,11 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome execute() throws IOException {
+    RunError failure = attemptSpec.failure();
+    if (failure != null) {
+      announceFailedStart();
+      return new SessionOutcome.PermanentFailure(failure, reporter.progress().iteration());
+    }
     Prepared prepared;
     try {
       prepared = prepare();

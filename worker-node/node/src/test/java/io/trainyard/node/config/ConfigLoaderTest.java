@@ -67,6 +67,7 @@ class ConfigLoaderTest {
     environment.put("TRAINYARD_HOME", "/srv/home");
     environment.put("TRAINYARD_DATA_DIR", "/srv/data");
     environment.put("TRAINYARD_MNIST_DIR", "/srv/mnist");
+    environment.put("TRAINYARD_WEIGHTS_DIR", "/srv/weights");
     environment.put("TRAINYARD_AUTH", "token");
     environment.put("TRAINYARD_TOKEN_FILE", "/run/secret");
     environment.put("TRAINYARD_HTTP_HOST", "0.0.0.0");
@@ -104,6 +105,7 @@ class ConfigLoaderTest {
     assertThat(config.home()).isEqualTo(Path.of("/srv/home"));
     assertThat(config.dataDir()).isEqualTo(Path.of("/srv/data"));
     assertThat(config.mnistDir()).contains(Path.of("/srv/mnist"));
+    assertThat(config.weightsDir()).contains(Path.of("/srv/weights"));
     assertThat(config.auth()).isEqualTo(AuthMode.TOKEN);
     assertThat(config.tokenFile()).isEqualTo(Path.of("/run/secret"));
     assertThat(config.http().host()).isEqualTo("0.0.0.0");

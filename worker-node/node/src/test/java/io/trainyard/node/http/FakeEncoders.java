@@ -25,7 +25,7 @@ record FakeEncoders(FakeBackend backend) implements Encoders {
   }
 
   @Override
-  public EncoderView fetch(Encoder encoder, Optional<Path> folder) {
+  public EncoderView fetch(Encoder encoder) {
     return backend.answer("fetch " + encoder.key(), Route.ENCODER_FETCH, EncoderView.class);
   }
 

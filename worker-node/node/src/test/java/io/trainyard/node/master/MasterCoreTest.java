@@ -2,6 +2,8 @@ package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
@@ -13,17 +15,22 @@ import io.trainyard.contract.journal.JournalEvent.Declined;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -49,6 +56,39 @@ class MasterCoreTest {
 
     assertThat(tasks).extracting(Task::runId).containsExactly("b");
     assertThat(tasks.get(0).openedAt()).isEqualTo(scenario.registry().offset());
+  }
+
+  @Test
+  void runThatWaitsForWeightsLetsOthersPass() {
+    StateExplanation reason =
+        new StateExplanation("waits for the weights", CodedReason.of(ReasonCode.NO_WORKER));
+    weights = new WeightsReadiness.Answer.Pending(reason);
+    submitWithEncoder("a").submitted("b");
+    receive(TestHeartbeat.of(one));
+
+    core.tick();
+
+    assertThat(tasks).extracting(Task::runId).containsExactly("b");
+    assertThat(core.waitReasons().explain(scenario.run("a"), scenario.registry()))
+        .isEqualTo(reason);
+  }
+
+  @Test
+  void taskSaysWhyTheWeightsCannotBeHad() {
+    RunError error = new RunError(EndReasons.WEIGHTS_UNAVAILABLE, "No network.");
+    weights = new WeightsReadiness.Answer.Failed(error);
+    submitWithEncoder("a");
+    receive(TestHeartbeat.of(one));
+
+    core.tick();
+
+    assertThat(tasks).extracting(Task::failure).containsExactly(error);
+  }
+
+  private RunScenario submitWithEncoder(String runId) {
+    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "resnet18"));
+    RunSpec spec = new RunSpec(ModelType.MLP, "photos", settings, null, List.of());
+    return scenario.then(JournalEvent.Submitted.of(runId, spec, "hash"));
   }
 
   @Test

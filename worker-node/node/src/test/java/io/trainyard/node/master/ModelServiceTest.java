@@ -30,7 +30,19 @@ class ModelServiceTest {
   private final List<String> copied = new ArrayList<>();
   private final ModelService service =
       new ModelService(
-          journal, new CopyRecorder(copied), (model, out) -> copied.add("onnx of " + model));
+          journal,
+          new CopyRecorder(copied),
+          new ModelService.OnnxWriter() {
+            @Override
+            public void write(String model, OutputStream out) {
+              copied.add("onnx of " + model);
+            }
+
+            @Override
+            public boolean writeWithEncoder(String model, OutputStream out) {
+              return copied.add("encoder and " + model);
+            }
+          });
 
   @BeforeEach
   void models() {

@@ -47,6 +47,7 @@ final class TwoClusters {
   final InMemoryJournal here = new InMemoryJournal();
   final InMemoryStore storeHere = new InMemoryStore();
   final DatasetView dataset = storeThere.storeDataset("animals");
+  Hyperparameters settings = Hyperparameters.defaultsOf(ModelType.MLP);
   private final Owner owner = there.scenario.worker("worker-7");
 
   private final Exporter exporter =
@@ -79,9 +80,7 @@ final class TwoClusters {
   }
 
   private RunScenario start(String run, @Nullable Lineage parent) {
-    RunSpec spec =
-        new RunSpec(
-            ModelType.MLP, "animals", Hyperparameters.defaultsOf(ModelType.MLP), null, List.of());
+    RunSpec spec = new RunSpec(ModelType.MLP, "animals", settings, null, List.of());
     return there
         .scenario
         .then(new Submitted(run, spec, "hash of " + run, parent, null, null))

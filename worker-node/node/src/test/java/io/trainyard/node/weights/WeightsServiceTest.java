@@ -81,7 +81,7 @@ class WeightsServiceTest {
         });
 
     assertThat(service.whyUnavailable(ENCODER)).isEmpty();
-    assertThat(fetched(Optional.empty()).state()).isEqualTo(State.STORED);
+    assertThat(fetched().state()).isEqualTo(State.STORED);
   }
 
   @Test
@@ -123,7 +123,7 @@ class WeightsServiceTest {
 
   @Test
   void storesLostWeightsAgainFromTheLocalCopy() {
-    fetched(Optional.empty());
+    fetched();
     store.files.clear();
     nanos.addAndGet(Duration.ofSeconds(6).toNanos());
 
@@ -160,7 +160,7 @@ class WeightsServiceTest {
     hub.answers(exchange -> exchange.send(BYTES));
     service = service("http://" + hub.hostAndPort(), Optional.empty());
 
-    assertThat(fetched(Optional.empty()).state()).isEqualTo(State.STORED);
+    assertThat(fetched().state()).isEqualTo(State.STORED);
     assertThat(hub.requests.get(1)).contains("Range: bytes=1000-");
   }
 
@@ -172,18 +172,19 @@ class WeightsServiceTest {
     service = service("http://" + hub.hostAndPort(), Optional.of(own));
 
     assertThat(service.whyUnavailable(ENCODER)).isEmpty();
-    assertThat(fetched(Optional.empty()).state()).isEqualTo(State.STORED);
+    assertThat(fetched().state()).isEqualTo(State.STORED);
     assertThat(hub.requests).isEmpty();
   }
 
   @Test
-  void saysWhatIsWrongWithANamedFolder() throws IOException {
-    assertThat(fetched(Optional.of(own.resolve("none"))).error()).contains("is not a folder");
-    assertThat(fetched(Optional.of(own)).error())
-        .contains("has no complete model.safetensors of maker/encoder");
-    Files.write(own.resolve("w"), new byte[BYTES.length]);
-    assertThat(fetched(Optional.of(own)).error()).contains("w has a wrong checksum");
-    assertThat(hub.requests).isEmpty();
+  void saysWhatIsWrongWithTheNamedFolder() throws IOException {
+    hub.answers(exchange -> exchange.status(404));
+    Path folder = own.resolve("weights");
+    service = service("http://" + hub.hostAndPort(), Optional.of(folder));
+
+    assertThat(fetched().error()).contains("is not a folder", "it answered 404");
+    Files.write(Files.createDirectory(folder).resolve("w"), new byte[BYTES.length]);
+    assertThat(fetched().error()).contains("w has a wrong checksum");
   }
 
   @Test
@@ -201,7 +202,7 @@ class WeightsServiceTest {
   void downloadsNothingWithoutRoomOnTheDisk() {
     freeBytes = 2L * BYTES.length;
 
-    assertThat(fetched(Optional.empty()).error()).contains("are free; make room");
+    assertThat(fetched().error()).contains("are free; make room");
     assertThat(hub.requests).isEmpty();
   }
 
@@ -240,7 +241,7 @@ class WeightsServiceTest {
           exchange.send(BYTES, 1000);
           exchange.stall();
         });
-    service.fetch(ENCODER, Optional.empty());
+    service.fetch(ENCODER);
     Thread download = NamedThreads.daemon("download", background.remove());
     download.start();
     await().until(() -> service.find(ENCODER).doneBytes() == 1000);
@@ -261,8 +262,8 @@ class WeightsServiceTest {
     return service.readiness().lookUp(runId, ENCODER);
   }
 
-  private EncoderView fetched(Optional<Path> folder) {
-    service.fetch(ENCODER, folder);
+  private EncoderView fetched() {
+    service.fetch(ENCODER);
     work();
     return service.find(ENCODER);
   }

@@ -72,6 +72,12 @@ final class ModelDocs {
                       + " file that plain DL4J can open, and it also contains the class names, the"
                       + " model's provenance and a README."
                       + MODEL_REFERENCE)
+              .withQuery(
+                  new RouteDoc.Parameter(
+                      "withEncoder",
+                      "Whether to add the encoder, if the model has one. Such a file is created while it is"
+                          + " sent, and its hash is not the model's id.",
+                      "{\"type\":\"boolean\",\"default\":false}"))
               .withErrors(MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE);
       case MODEL_LABEL ->
           RouteDoc.of(

@@ -19,7 +19,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** Routes for the pretrained encoders and the files of their weights. */
 public record EncoderRoutes(Encoders encoders, RequestFolders folders, HttpLimits limits) {
@@ -32,8 +31,7 @@ public record EncoderRoutes(Encoders encoders, RequestFolders folders, HttpLimit
         .onExecutor(
             Route.ENCODER_FETCH,
             executor,
-            request ->
-                RouteResponse.of(ACCEPTED, encoders.fetch(encoder(request), Optional.empty())))
+            request -> RouteResponse.of(ACCEPTED, encoders.fetch(encoder(request))))
         .onExecutor(Route.ENCODER_CANCEL, executor, request -> encoders.cancel(encoder(request)))
         .onEventLoop(Route.ENCODER_FILE, this::send)
         .onEventLoop(Route.ENCODER_FILE_STORE, this::receive);

@@ -1,6 +1,8 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.node.http.HttpLimits;
@@ -14,11 +16,13 @@ import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 
 /** Routes for trained models and their files. */
 public final class ModelRoutes {
   private static final int NOT_MODIFIED = 304;
+  private static final String WITH_ENCODER = "withEncoder";
   private static final int MAX_MODELS = 500;
   private static final int ID_LENGTH_IN_FILE_NAME = 12;
 
@@ -103,11 +107,18 @@ public final class ModelRoutes {
    */
   private void content(RoutingContext routing) {
     String reference = routing.pathParam("model");
+    boolean withEncoder = withEncoder(routing.queryParam(WITH_ENCODER));
     ResponseOptions options = ResponseOptions.of(routing);
     send(
         routing,
         (out, response) -> {
           ModelView model = models.find(reference);
+          if (withEncoder) {
+            out.beforeFirstByte(() -> zipHeaders(response, name(model)).setChunked(true));
+            if (models.writeWithEncoder(model.id(), out)) {
+              return true;
+            }
+          }
           // The id is the hash of the file.
           String tag = "\"" + model.id() + "\"";
           if (options.knows(tag)) {
@@ -122,6 +133,14 @@ public final class ModelRoutes {
           models.copyTo(model.id(), out);
           return true;
         });
+  }
+
+  private static boolean withEncoder(List<String> given) {
+    if (!List.of("true", "false").containsAll(given)) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, WITH_ENCODER, WITH_ENCODER + " must be true or false.");
+    }
+    return given.contains("true");
   }
 
   /** The file is created while it is sent. */

@@ -17,6 +17,7 @@ import io.trainyard.engine.train.TrainingSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Model files of an untrained network for items of 4x4. */
@@ -42,6 +43,14 @@ public final class SmallModel {
     return file(network, provenance);
   }
 
+  /** A model behind an encoder, for pictures of 4x4. */
+  static byte[] head() throws IOException {
+    Hyperparameters settings =
+        new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "dinov2-small"));
+    ModelProvenance provenance = provenance(settings, List.of(4, 4), null);
+    return file(Network.initialise(provenance.layout(), settings), provenance);
+  }
+
   private static byte[] file(Network network, ModelProvenance provenance) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ModelFile.write(new TrainedModel(network, provenance), file);
@@ -54,6 +63,11 @@ public final class SmallModel {
 
   private static ModelProvenance provenance(
       long seed, List<Integer> itemShape, @Nullable Preparation preparation) {
+    return provenance(new Hyperparameters(1, 8, 0.001, seed), itemShape, preparation);
+  }
+
+  private static ModelProvenance provenance(
+      Hyperparameters settings, List<Integer> itemShape, @Nullable Preparation preparation) {
     return new ModelProvenance(
         ModelType.MLP,
         "d".repeat(64),
@@ -61,7 +75,7 @@ public final class SmallModel {
         itemShape,
         LABELS.size(),
         LABELS,
-        new Hyperparameters(1, 8, 0.001, seed),
+        settings,
         1,
         10,
         SoftwareVersions.current(),
