@@ -60,6 +60,9 @@ final class FileTypeDetection {
     if (names.stream().anyMatch(FileTypeDetection::hasPictureName)) {
       return false;
     }
+    if (hasFoldersOfTexts(names)) {
+      return false;
+    }
     List<String> tables = names.stream().filter(FileTypeDetection::hasTableName).toList();
     if (tables.size() > 1) {
       throw new TrainyardException(
@@ -72,6 +75,21 @@ final class FileTypeDetection {
     return names.size() == 1
         && !names.get(0).toLowerCase(Locale.ROOT).endsWith(".zip")
         && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
+  }
+
+  static boolean hasTextName(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".txt");
+  }
+
+  private static boolean hasFoldersOfTexts(List<String> names) {
+    return names.stream()
+            .filter(FileTypeDetection::hasTextName)
+            .map(
+                name ->
+                    name.substring(0, Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1))
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** The names of the files in the archive; none if it is damaged, which the master explains. */

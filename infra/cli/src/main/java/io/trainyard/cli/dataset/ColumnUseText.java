@@ -1,6 +1,7 @@
 package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.UsageException;
+import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import java.util.Arrays;
 import java.util.Locale;
@@ -8,7 +9,14 @@ import java.util.stream.Collectors;
 
 /** The words of the command line for the uses of a column, such as {@code left-out}. */
 final class ColumnUseText {
+  /** The use that is no {@link ColumnUse}. */
+  static final String TEXT = "text";
+
   private ColumnUseText() {}
+
+  static String of(ColumnPreview column) {
+    return column.hasTexts() ? TEXT : of(column.use());
+  }
 
   static String of(ColumnUse use) {
     return use.name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -22,11 +30,12 @@ final class ColumnUseText {
         .orElseThrow(
             () ->
                 new UsageException(
-                    "\"%s\" is no use of a column; there are %s."
+                    "\"%s\" is no use of a column; there are %s, %s."
                         .formatted(
                             word,
                             Arrays.stream(ColumnUse.values())
                                 .map(ColumnUseText::of)
-                                .collect(Collectors.joining(", ")))));
+                                .collect(Collectors.joining(", ")),
+                            TEXT)));
   }
 }

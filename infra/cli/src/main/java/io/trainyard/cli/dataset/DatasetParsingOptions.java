@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class DatasetParsingOptions {
       paramLabel = "NAME=USE",
       description =
           "Tables: how to use a column, given by name or position: number, yes-no, date, category,"
-              + " class or left-out (default: detected). You can repeat this option.")
+              + " text, class or left-out (default: detected). You can repeat this option.")
   private List<String> columns = new ArrayList<>();
 
   @Option(
@@ -87,6 +88,8 @@ final class DatasetParsingOptions {
   UploadOptions options() {
     Map<String, String> fields = new HashMap<>();
     Map<String, ColumnUse> uses = uses();
+    List<String> texts = texts();
+    put(fields, "textColumns", texts.isEmpty() ? null : Json.text(texts));
     put(fields, "label", label(uses));
     uses.values().removeIf(use -> use == ColumnUse.CLASS);
     put(fields, "columnUses", uses.isEmpty() ? null : Json.text(uses));
@@ -116,9 +119,24 @@ final class DatasetParsingOptions {
       if (end < 1) {
         throw new UsageException("--column must be NAME=USE, not \"" + column + "\".");
       }
-      uses.put(column.substring(0, end), ColumnUseText.parse(column.substring(end + 1)));
+      if (!isText(column)) {
+        uses.put(column.substring(0, end), ColumnUseText.parse(column.substring(end + 1)));
+      }
     }
     return uses;
+  }
+
+  private List<String> texts() {
+    return columns.stream()
+        .filter(DatasetParsingOptions::isText)
+        .map(column -> column.substring(0, column.lastIndexOf('=')))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isText(String column) {
+    return column.toLowerCase(Locale.ROOT).endsWith("=" + ColumnUseText.TEXT);
   }
 
   /** The column with the classes, which {@code --column} can name, too. */

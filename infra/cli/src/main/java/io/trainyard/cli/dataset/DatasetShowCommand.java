@@ -47,7 +47,11 @@ public final class DatasetShowCommand extends ClusterCommand {
     line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
     String shape =
         view.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
-    line("items", shape + ", " + view.classes() + " classes");
+    boolean texts = !view.textColumns().isEmpty();
+    line("items", (texts ? "rows with text" : shape) + ", " + view.classes() + " classes");
+    if (texts) {
+      line("texts", DatasetText.learnedAsText(view.textColumns()));
+    }
     line(
         "splits",
         "%s training, %s validation, %s test"

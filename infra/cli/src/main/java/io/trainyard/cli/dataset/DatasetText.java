@@ -40,6 +40,12 @@ public final class DatasetText {
     return String.join(", ", dataset.allNames());
   }
 
+  static String learnedAsText(List<String> columns) {
+    return (columns.size() == 1 ? "column %s is" : "columns %s are")
+            .formatted(String.join(", ", columns))
+        + " learned from as text";
+  }
+
   static String copies(int copies) {
     return copies == 1 ? "one copy" : copies + " copies";
   }

@@ -46,7 +46,7 @@ final class UploadPreviewText {
     for (ColumnPreview column : columns) {
       table.row(
           column.name(),
-          ColumnUseText.of(column.use()),
+          ColumnUseText.of(column),
           values(column),
           column.gaps() == 0 ? "" : QuantityFormat.count(column.gaps()),
           column.example());
@@ -57,6 +57,9 @@ final class UploadPreviewText {
   private static String values(ColumnPreview column) {
     if (column.lowest() != null && column.highest() != null) {
       return column.lowest() + " to " + column.highest();
+    }
+    if (column.hasTexts()) {
+      return "";
     }
     String more = column.distinct() > column.values().size() ? ", ..." : "";
     return String.join(", ", column.values()) + more;

@@ -51,7 +51,15 @@ final class UploadSummaryText {
         preview.testItems() > 0
             ? "test items: " + QuantityFormat.count(preview.testItems())
             : "one in six becomes a test item";
-    return QuantityFormat.count(preview.items()) + " of " + shape + " numbers, " + test;
+    String kind = textColumns().isEmpty() ? " of " + shape + " numbers, " : " with text, ";
+    return QuantityFormat.count(preview.items()) + kind + test;
+  }
+
+  private List<String> textColumns() {
+    return preview.tableColumns().stream()
+        .filter(ColumnPreview::hasTexts)
+        .map(ColumnPreview::name)
+        .toList();
   }
 
   private String classes() {
@@ -71,17 +79,20 @@ final class UploadSummaryText {
   }
 
   private void columns() {
+    if (!textColumns().isEmpty()) {
+      add("texts", DatasetText.learnedAsText(textColumns()));
+    }
     addGroup("words", with(ColumnUse.CATEGORY), UploadSummaryText::withValues);
     addGroup("yes/no", with(ColumnUse.YES_NO), ColumnPreview::name);
     addGroup("dates", with(ColumnUse.DATE), ColumnPreview::name);
     addGroup(
         "filled",
-        column -> column.gaps() > 0 && isLearned(column),
+        column -> column.gaps() > 0 && isLearned(column) && !column.hasTexts(),
         column -> column.name() + " (" + QuantityFormat.count(column.gaps(), "empty cell") + ")");
   }
 
   private static Predicate<ColumnPreview> with(ColumnUse use) {
-    return column -> column.use() == use;
+    return column -> column.use() == use && !column.hasTexts();
   }
 
   private static boolean isLearned(ColumnPreview column) {

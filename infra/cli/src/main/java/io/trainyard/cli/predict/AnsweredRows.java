@@ -54,12 +54,18 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total) 
     for (int i = 0; i < first.size(); i++) {
       List<String> row = first.get(i);
       List<String> cells = new ArrayList<>(List.of(Integer.toString(i + 1)));
-      shown.forEach(column -> cells.add(row.get(column)));
+      shown.forEach(column -> cells.add(shown(row.get(column))));
       cells.add(row.get(columns.size() - ANSWER_COLUMNS));
       cells.add(percent(row.get(columns.size() - 1)));
       table.row(cells.toArray(String[]::new));
     }
     return table;
+  }
+
+  /** A cell on one line, and without the apostrophe that only spreadsheets need. */
+  private static String shown(String cell) {
+    String rest = cell.isEmpty() ? cell : cell.substring(1);
+    return (Csv.asText(rest).equals(cell) ? rest : cell).replace('\n', ' ');
   }
 
   private static String percent(String probability) {
@@ -77,6 +83,7 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total) 
       if (table.classColumn() != null) {
         wanted.add(table.classColumn());
       }
+      table.texts().forEach(text -> wanted.add(text.name()));
       List<String> inputs = table.inputs().stream().map(InputColumn::name).toList();
       original.stream().filter(name -> !inputs.contains(name)).forEach(wanted::add);
     }

@@ -5,12 +5,14 @@ import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.PredictionList;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Asks a model about single items, and about several pictures with one request. For one thread. */
 final class ItemClassifier {
@@ -51,6 +53,11 @@ final class ItemClassifier {
     if (pictures.size() == PICTURES_PER_REQUEST) {
       flush();
     }
+  }
+
+  /** Shows the prediction for a text of the command line. */
+  void addText(String column, String text) {
+    view.showText(text, models.predict(run, ItemRequest.ofRow(Map.of(column, text))));
   }
 
   /** Shows the predictions for all pictures that were added. */

@@ -9,11 +9,15 @@ import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -25,18 +29,21 @@ import picocli.CommandLine.Parameters;
     name = "predict",
     mixinStandardHelpOptions = true,
     description = {
-      "Classify pictures or the rows of a table with a model.",
+      "Classify pictures, texts or the rows of a table with a model.",
       "A file is a picture, a table like those for `trainyard dataset add`, or a .json file with"
           + " one item: the cells of a row ({\"width\": 1.4}) or a list of all values. For a"
           + " folder, all pictures in it are classified.",
       "A table is read with the same settings as the training table. Missing columns are filled"
           + " like missing values in training.",
+      "For a model of texts, a .txt file is one text, a folder stands for its .txt files, and a .csv"
+          + " file with one column has a text in each line.",
       "If you name a run that is still training, its newest checkpoint is used."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  trainyard predict last seven.png",
       "  trainyard predict last new-rows.csv",
+      "  trainyard predict last --text \"Where is my parcel?\"",
       "  trainyard predict production new-rows.csv -o answers.csv",
       "  trainyard predict production photos/ -o answers.csv",
       "  trainyard predict my-running-run photo.jpg --top 1 --json"
@@ -54,13 +61,19 @@ public final class PredictCommand extends JsonLinesCommand {
               + " name of a run, finished or not.")
   private String model;
 
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "FILE|FOLDER",
       description = "The files to classify.")
-  private List<Path> files;
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--text",
+      paramLabel = "TEXT",
+      description =
+          "A text to classify, for a model with one column of texts. You can repeat this option.")
+  private List<String> texts = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
@@ -123,6 +136,7 @@ public final class PredictCommand extends JsonLinesCommand {
 
   @Override
   public Integer call() {
+    checkOptions();
     List<FileToClassify> given = checkedFiles();
     top = Math.min(top, MAX_TOP);
     TrainyardClient client = context.client();
@@ -130,6 +144,10 @@ public final class PredictCommand extends JsonLinesCommand {
     PredictionView view = view();
     ItemClassifier items = new ItemClassifier(client.models(), run, top, invert, fit, view);
     TableClassifier tables = new TableClassifier(client.models(), run, context.terminal(), json);
+    if (!texts.isEmpty()) {
+      String column = textColumn(client.models().inputs(run));
+      texts.forEach(text -> items.addText(column, text));
+    }
     int failedRows = 0;
     for (FileToClassify file : given) {
       if (file.kind() == Kind.TABLE) {
@@ -153,21 +171,49 @@ public final class PredictCommand extends JsonLinesCommand {
         : new PredictionText(context.terminal(), top);
   }
 
-  /** Checks everything that can be wrong before the model is asked. */
-  private List<FileToClassify> checkedFiles() {
+  private static String textColumn(ModelInputs model) {
+    if (model.preparation() instanceof TablePreparation table && table.texts().size() == 1) {
+      return table.texts().get(0).name();
+    }
+    throw new UsageException(
+        "--text needs a model with exactly one column of texts. Give a file instead.");
+  }
+
+  private void checkOptions() {
+    if (files.isEmpty() && texts.isEmpty()) {
+      throw new UsageException("Give a FILE|FOLDER to classify, or --text.");
+    }
+
     if (top < 1) {
       throw new UsageException("--top must be at least 1.");
     }
+  }
+
+  /** The model decides what a folder or a .txt file stands for. */
+  private Optional<TextFiles> textFiles() {
+    if (!TextFiles.areAmong(files)) {
+      return Optional.empty();
+    }
+    TrainyardClient client = context.client();
+    ModelInputs inputs = client.models().inputs(ModelLookup.runId(client, model));
+    return inputs.preparation() instanceof TablePreparation table && table.hasOnlyOneText()
+        ? Optional.of(new TextFiles(table))
+        : Optional.empty();
+  }
+
+  /** Checks everything that can be wrong before the first prediction. */
+  private List<FileToClassify> checkedFiles() {
+    Optional<TextFiles> textFiles = textFiles();
     List<FileToClassify> given;
     try {
-      given = FileToClassify.of(files);
+      given = textFiles.map(found -> found.of(files)).orElseGet(() -> FileToClassify.of(files));
     } catch (TrainyardException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
     if (output != null) {
       NewFileCheck.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);
-      if (tables && given.size() > 1) {
+      if (tables && given.size() + texts.size() > 1) {
         throw new UsageException("With --output, give either one table or only pictures.");
       }
     }

@@ -28,17 +28,23 @@ final class PredictionCsvFile implements PredictionView {
   @Override
   public void show(Path file, Prediction prediction) {
     ClassProbability best = prediction.classes().get(0);
-    add(file, best.label(), best.shortText());
+    add(file.toString(), best.label(), best.shortText());
+  }
+
+  @Override
+  public void showText(String text, Prediction prediction) {
+    ClassProbability best = prediction.classes().get(0);
+    add(Csv.asText(text), best.label(), best.shortText());
   }
 
   @Override
   public void failed(Path file, String sentence) {
     failed.add(file, sentence);
-    add(file, "", "");
+    add(file.toString(), "", "");
   }
 
-  private void add(Path file, String label, String probability) {
-    lines.append(Csv.line(List.of(file.toString(), label, probability)));
+  private void add(String item, String label, String probability) {
+    lines.append(Csv.line(List.of(item, label, probability)));
     count++;
   }
 

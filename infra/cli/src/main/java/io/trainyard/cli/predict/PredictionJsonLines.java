@@ -5,6 +5,7 @@ import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a JSON object per prediction. */
@@ -13,6 +14,12 @@ record PredictionJsonLines(TerminalOutput commandOutput, int top) implements Pre
   @Override
   public void show(Path file, Prediction prediction) {
     print(file, null, prediction);
+  }
+
+  @Override
+  public void showText(String text, Prediction prediction) {
+    commandOutput.printJson(
+        new TreeMap<>(Map.of("text", text, "prediction", shortened(prediction))));
   }
 
   /**

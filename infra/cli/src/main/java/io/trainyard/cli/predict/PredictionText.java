@@ -22,12 +22,21 @@ final class PredictionText implements PredictionView {
 
   @Override
   public void show(Path file, Prediction prediction) {
+    show(Words.safe(file.toString()), prediction);
+  }
+
+  @Override
+  public void showText(String text, Prediction prediction) {
+    show("\"" + Words.printable(text.replaceAll("\\s+", " ")) + "\"", prediction);
+  }
+
+  private void show(String name, Prediction prediction) {
     String model = ModelText.of(prediction);
     if (!model.equals(lastModel)) {
       commandOutput.print(commandOutput.style().dim(model));
       lastModel = model;
     }
-    commandOutput.print(Words.safe(file.toString()) + "  " + classes(prediction));
+    commandOutput.print(name + "  " + classes(prediction));
     if (prediction.notes() != null) {
       prediction.notes().forEach(note -> commandOutput.print("  " + Words.safe(note)));
     }

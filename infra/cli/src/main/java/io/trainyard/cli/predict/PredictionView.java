@@ -9,6 +9,9 @@ import java.nio.file.Path;
 interface PredictionView {
   void show(Path file, Prediction prediction);
 
+  /** Shows the prediction for a text that is in no file. */
+  void showText(String text, Prediction prediction);
+
   /** Says why a file could not be classified; the reason may be shown only by {@link #close}. */
   void failed(Path file, String sentence);
 

@@ -29,6 +29,11 @@ public final class Csv {
     return plain ? cell : QUOTE + cell.replace("\"", "\"\"") + QUOTE;
   }
 
+  /** Puts an apostrophe before a text that a spreadsheet would run as a formula. */
+  public static String asText(String cell) {
+    return !cell.isEmpty() && "=+-@".indexOf(cell.charAt(0)) >= 0 ? "'" + cell : cell;
+  }
+
   /** Reads the cells of the next line, or returns empty at the end of the file. */
   public static Optional<List<String>> read(BufferedReader file) throws IOException {
     String line = file.readLine();

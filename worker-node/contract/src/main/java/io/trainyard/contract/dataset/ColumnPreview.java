@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param lowest the lowest number or date, as text; null for words
  * @param highest the highest number or date, as text; null for words
  * @param example a value from one of the first rows
+ * @param text true if the column is learned from as text, otherwise null. Its use is then CATEGORY,
+ *     because released clients know no other use for words
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ColumnPreview(
@@ -26,11 +28,31 @@ public record ColumnPreview(
     List<String> values,
     @Nullable String lowest,
     @Nullable String highest,
-    String example) {
+    String example,
+    @Nullable Boolean text) {
   public static final int MAX_COUNTED = 1000;
   public static final int MAX_VALUES = 10;
 
   public ColumnPreview {
     values = List.copyOf(values);
+  }
+
+  /** Creates the preview of a column that is no text. */
+  public ColumnPreview(
+      String name,
+      ColumnUse use,
+      @Nullable String reason,
+      long gaps,
+      int distinct,
+      List<String> values,
+      @Nullable String lowest,
+      @Nullable String highest,
+      String example) {
+    this(name, use, reason, gaps, distinct, values, lowest, highest, example, null);
+  }
+
+  /** Whether the column is learned from as text. */
+  public boolean hasTexts() {
+    return Boolean.TRUE.equals(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.contract.dataset;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     which it was not counted
  * @param otherNames further names, which the same data was given when it was added again; they work
  *     like {@code name}
+ * @param textColumns the columns of a table that are learned from as text
  */
 public record DatasetView(
     String id,
@@ -41,7 +43,52 @@ public record DatasetView(
     List<String> warnings,
     String kind,
     List<Long> classItems,
-    List<String> otherNames) {
+    List<String> otherNames,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> textColumns) {
+  public DatasetView(
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      Instant storedAt,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      long trainingItems,
+      long validationItems,
+      long testItems,
+      int chunks,
+      long rawBytes,
+      long storedBytes,
+      int copies,
+      List<String> warnings,
+      @Nullable String kind,
+      @Nullable List<Long> classItems,
+      @Nullable List<String> otherNames,
+      @Nullable List<String> textColumns) {
+    this.id = id;
+    this.name = name;
+    this.source = source;
+    this.synthetic = synthetic;
+    this.storedAt = storedAt;
+    this.itemShape = List.copyOf(itemShape);
+    this.classes = classes;
+    this.labels = List.copyOf(labels);
+    this.trainingItems = trainingItems;
+    this.validationItems = validationItems;
+    this.testItems = testItems;
+    this.chunks = chunks;
+    this.rawBytes = rawBytes;
+    this.storedBytes = storedBytes;
+    this.copies = copies;
+    this.warnings = List.copyOf(warnings);
+    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
+    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
+    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
+    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+  }
+
+  /** Creates the view of a dataset without texts. */
   public DatasetView(
       String id,
       String name,
@@ -62,25 +109,27 @@ public record DatasetView(
       @Nullable String kind,
       @Nullable List<Long> classItems,
       @Nullable List<String> otherNames) {
-    this.id = id;
-    this.name = name;
-    this.source = source;
-    this.synthetic = synthetic;
-    this.storedAt = storedAt;
-    this.itemShape = List.copyOf(itemShape);
-    this.classes = classes;
-    this.labels = List.copyOf(labels);
-    this.trainingItems = trainingItems;
-    this.validationItems = validationItems;
-    this.testItems = testItems;
-    this.chunks = chunks;
-    this.rawBytes = rawBytes;
-    this.storedBytes = storedBytes;
-    this.copies = copies;
-    this.warnings = List.copyOf(warnings);
-    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
-    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
-    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
+    this(
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        trainingItems,
+        validationItems,
+        testItems,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        warnings,
+        kind,
+        classItems,
+        otherNames,
+        null);
   }
 
   /** Creates the view of a dataset with one name. */
@@ -179,6 +228,7 @@ public record DatasetView(
         warnings,
         kind,
         classItems,
-        newOtherNames);
+        newOtherNames,
+        textColumns);
   }
 }

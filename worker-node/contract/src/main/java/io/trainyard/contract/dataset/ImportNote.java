@@ -51,6 +51,10 @@ public enum ImportNote {
   PICTURE_WITHOUT_CLASS("1 picture without a class was left out: %s."),
   PICTURES_WITHOUT_CLASS("%d pictures without a class were left out, such as %s."),
 
+  TEXTS_CUT("In column %s, %d of %d texts were cut to their first %d bytes."),
+  TEXTS_EMPTY("In column %s, %d of %d texts are empty."),
+  FILES_WITHOUT_TEXT(
+      "Files that are no .txt files in the folder of a class were left out: %d, such as %s."),
   /** This and the following are reasons to leave out a column. */
   COLUMN_EMPTY("It has no values."),
   COLUMN_CONSTANT("It has one value only."),
@@ -63,6 +67,7 @@ public enum ImportNote {
   FAULT_CELLS("has %d cells instead of %d"),
   FAULT_CLASS_NAME("is no name of a class"),
   FAULT_EMPTY("is empty"),
+  FAULT_NO_TEXT("is no text file"),
   FAULT_NO_PICTURE("is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture"),
   FAULT_HEIC("is a HEIC picture: open it in an image editor and export it as JPEG or PNG"),
   FAULT_CUT_OFF("is cut off or damaged"),

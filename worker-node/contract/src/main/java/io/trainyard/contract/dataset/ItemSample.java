@@ -2,7 +2,10 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param label name of the item's class
  * @param png the picture as a PNG in base64, at most 64 pixels a side; null for a row
  * @param values the values of a table row or of an item that is no picture; null for a picture
+ * @param texts the texts of a stored row by the names of their columns; null if it has none. The
+ *     values have their lengths in characters
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ItemSample(String label, @Nullable String png, @Nullable List<String> values) {
+public record ItemSample(
+    String label,
+    @Nullable String png,
+    @Nullable List<String> values,
+    @Nullable Map<String, String> texts) {
   public ItemSample {
     values = values == null ? null : List.copyOf(values);
+    texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+  }
+
+  /** Creates an item without texts. */
+  public ItemSample(String label, @Nullable String png, @Nullable List<String> values) {
+    this(label, png, values, null);
   }
 
   public static ItemSample picture(String label, byte[] png) {

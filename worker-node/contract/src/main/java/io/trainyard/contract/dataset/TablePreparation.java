@@ -74,6 +74,11 @@ public record TablePreparation(
         .toList();
   }
 
+  /** Whether the network learns from one column of texts and nothing else. */
+  public boolean hasOnlyOneText() {
+    return inputs.isEmpty() && texts.size() == 1;
+  }
+
   /** A feature for each number of an item. */
   public List<Feature> features() {
     List<Feature> features = new ArrayList<>();

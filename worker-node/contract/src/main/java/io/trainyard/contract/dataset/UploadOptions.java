@@ -2,12 +2,14 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param dayFirst for a table: whether 03/04/2026 is the third of April, where the cells leave it
  *     open
  * @param columnUses for a table: what becomes of single columns, by name or by number from 1
+ * @param textColumns for a table: columns that are learned from as text, by name or by number from
+ *     1, unless {@code label} or {@code columnUses} names them
  */
 public record UploadOptions(
     @Nullable String label,
@@ -45,7 +49,8 @@ public record UploadOptions(
     long seed,
     @Nullable Boolean decimalComma,
     @Nullable Boolean dayFirst,
-    Map<String, ColumnUse> columnUses) {
+    Map<String, ColumnUse> columnUses,
+    List<String> textColumns) {
   public static final UploadOptions NONE =
       new UploadOptions(null, null, null, null, null, false, null, 0);
 
@@ -64,14 +69,17 @@ public record UploadOptions(
           "seed",
           "decimalComma",
           "dayFirst",
-          "columnUses");
+          "columnUses",
+          "textColumns");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
+  private static final String NAME_LIST = "a JSON list such as [\"review\"]";
   private static final int MAX_SIDE = 1024;
   private static final double MAX_TEST_SHARE = 0.5;
 
   public UploadOptions {
     columnUses = Map.copyOf(columnUses);
+    textColumns = List.copyOf(textColumns);
     if (delimiter != null && !DELIMITERS.contains(delimiter)) {
       throw refused(
           "delimiter", delimiter, "a comma, a semicolon, a tab, a vertical bar or a blank");
@@ -82,6 +90,34 @@ public record UploadOptions(
     if (rows != null && columns != null && Math.max(rows, columns) > MAX_SIDE) {
       throw refused("resize", rows + "x" + columns, "at most " + MAX_SIDE + " a side");
     }
+  }
+
+  /** Creates options that leave it to the master which columns are texts. */
+  public UploadOptions(
+      @Nullable String label,
+      @Nullable Boolean header,
+      @Nullable String delimiter,
+      @Nullable Integer rows,
+      @Nullable Integer columns,
+      boolean grey,
+      @Nullable Double testShare,
+      long seed,
+      @Nullable Boolean decimalComma,
+      @Nullable Boolean dayFirst,
+      Map<String, ColumnUse> columnUses) {
+    this(
+        label,
+        header,
+        delimiter,
+        rows,
+        columns,
+        grey,
+        testShare,
+        seed,
+        decimalComma,
+        dayFirst,
+        columnUses,
+        List.of());
   }
 
   /** Creates options without those for single columns. */
@@ -110,6 +146,7 @@ public record UploadOptions(
     put(fields, "decimalComma", decimalComma);
     put(fields, "dayFirst", dayFirst);
     put(fields, "columnUses", columnUses.isEmpty() ? null : Json.text(new TreeMap<>(columnUses)));
+    put(fields, "textColumns", textColumns.isEmpty() ? null : Json.text(textColumns));
     return fields;
   }
 
@@ -127,7 +164,8 @@ public record UploadOptions(
         seed(fields.get("seed")),
         truth("decimalComma", fields.get("decimalComma")),
         truth("dayFirst", fields.get("dayFirst")),
-        uses(fields.get("columnUses")));
+        uses(fields.get("columnUses")),
+        names(fields.get("textColumns")));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */
@@ -187,6 +225,23 @@ public record UploadOptions(
           text,
           "a JSON object such as {\"age\":\"NUMBER\"}, with the uses "
               + Arrays.toString(ColumnUse.values()));
+    }
+  }
+
+  private static List<String> names(@Nullable String text) {
+    if (text == null) {
+      return List.of();
+    }
+    try {
+      JsonNode list = Json.tree(text.getBytes(StandardCharsets.UTF_8));
+      List<String> names = new ArrayList<>();
+      list.forEach(name -> names.add(name.isTextual() || name.isInt() ? name.asText() : ""));
+      if (!list.isArray() || names.contains("")) {
+        throw refused("textColumns", text, NAME_LIST);
+      }
+      return names;
+    } catch (IOException e) {
+      throw refused("textColumns", text, NAME_LIST);
     }
   }
 

@@ -95,6 +95,11 @@ public final class ItemStaging implements AutoCloseable {
     return file(TargetSplit.TRAINING).items(itemBytes, classes.sortedPositions());
   }
 
+  /** Returns the validation items as they were added, or empty if there are none. */
+  public Optional<StagedItems> validationItems(int itemBytes) throws IOException {
+    return items(TargetSplit.VALIDATION, itemBytes);
+  }
+
   /** Returns the test items as they were added, or empty if there are none. */
   public Optional<StagedItems> testItems(int itemBytes) throws IOException {
     return items(TargetSplit.TEST, itemBytes);

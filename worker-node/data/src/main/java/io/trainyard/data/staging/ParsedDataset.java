@@ -3,7 +3,6 @@ package io.trainyard.data.staging;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.Feature;
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -90,7 +89,7 @@ public record ParsedDataset(
   /** The names of the columns of {@link #rows()}. */
   public List<String> columns() {
     return preparation instanceof TablePreparation table
-        ? table.inputs().stream().map(InputColumn::name).toList()
+        ? table.learnedColumns()
         : features.stream().map(Feature::name).toList();
   }
 

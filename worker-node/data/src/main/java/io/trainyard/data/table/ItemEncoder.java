@@ -4,6 +4,8 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -12,11 +14,13 @@ import java.util.List;
  */
 final class ItemEncoder {
   private final List<InputColumn> inputs;
+  private final List<TextColumn> texts;
   private final double[] fills;
   private final int size;
 
   ItemEncoder(TablePreparation preparation) {
     this.inputs = preparation.inputs();
+    this.texts = preparation.texts();
     this.fills = inputs.stream().mapToDouble(ItemEncoder::fill).toArray();
     this.size = preparation.itemSize();
   }
@@ -36,8 +40,9 @@ final class ItemEncoder {
    *
    * @param values for each input a number, the position of a category's value or a negative number
    *     for another value; NaN for a gap
+   * @param cutTexts the texts as their slots hold them
    */
-  float[] encode(double[] values) {
+  float[] encode(double[] values, List<String> cutTexts) {
     float[] item = new float[size];
     int at = 0;
     for (int i = 0; i < values.length; i++) {
@@ -50,6 +55,10 @@ final class ItemEncoder {
         item[at + (int) value] = 1;
       }
       at += input.size();
+    }
+    for (int i = 0; i < texts.size(); i++) {
+      item[at + i] =
+          texts.get(i).lengthNumber(cutTexts.get(i).getBytes(StandardCharsets.UTF_8).length);
     }
     return item;
   }

@@ -5,9 +5,13 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +21,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns rows into the numbers that a network receives, exactly as the import did with the training
- * data. Not thread-safe.
- */
+/** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
 public final class PredictionRowEncoder {
   private final List<InputColumn> inputs;
+  private final List<TextColumn> texts;
   private final List<String> names;
   private final List<CellParser> parsers;
   private final ItemEncoder encoder;
@@ -33,7 +35,7 @@ public final class PredictionRowEncoder {
   public PredictionRowEncoder(TablePreparation preparation) {
     this(
         preparation,
-        preparation.inputs().stream().map(InputColumn::name).toList(),
+        preparation.learnedColumns(),
         preparation.inputs().stream()
             .map(PredictionRowEncoder::syntax)
             .toArray(NumericColumnFormat[]::new),
@@ -43,7 +45,7 @@ public final class PredictionRowEncoder {
   /**
    * Encodes the rows of a file.
    *
-   * @param names what the column of each input is called in the file
+   * @param names what the column of each input and text is called in the file
    * @param syntaxes how each input is written in the file; null for words
    * @param meanings what cells with two meanings were taken for, one sentence each
    */
@@ -54,6 +56,7 @@ public final class PredictionRowEncoder {
       List<String> meanings) {
     this.meanings = meanings;
     this.inputs = preparation.inputs();
+    this.texts = preparation.texts();
     this.names = names;
     this.encoder = new ItemEncoder(preparation);
     this.parsers =
@@ -81,22 +84,47 @@ public final class PredictionRowEncoder {
    *     truth values are taken as they are. What is missing or null is filled; other columns are
    *     ignored.
    */
-  public float[] encode(Map<String, ? extends @Nullable Object> row) {
+  public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
+    @Nullable Object[] cells = cells(row);
     double[] values = new double[inputs.size()];
-    Map<String, Object> folded = null;
     for (int i = 0; i < values.length; i++) {
+      Object cell = cells[i];
+      values[i] = cell == null ? Double.NaN : value(i, cell);
+    }
+    List<String> cutTexts =
+        IntStream.range(0, texts.size())
+            .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i]))
+            .toList();
+    return new ItemContent(encoder.encode(values, cutTexts), cutTexts);
+  }
+
+  /** The cell of each input and text. */
+  private @Nullable Object[] cells(Map<String, ? extends @Nullable Object> row) {
+    @Nullable Object[] cells = new Object[names.size()];
+    Map<String, Object> folded = null;
+    for (int i = 0; i < cells.length; i++) {
       String name = names.get(i);
-      Object cell = row.get(name);
-      if (cell == null && !row.containsKey(name)) {
+      cells[i] = row.get(name);
+      if (cells[i] == null && !row.containsKey(name)) {
         folded = folded == null ? fold(row) : folded;
-        cell = folded.get(name.toLowerCase(Locale.ROOT));
-        if (cell == null && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
+        cells[i] = folded.get(name.toLowerCase(Locale.ROOT));
+        if (i < inputs.size() && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
           notes.addMissing(inputs.get(i));
         }
       }
-      values[i] = cell == null ? Double.NaN : value(i, cell);
     }
-    return encoder.encode(values);
+    return cells;
+  }
+
+  private String text(TextColumn column, @Nullable Object cell) {
+    String text = cell == null ? "" : TextCells.of(written(cell));
+    String cut = TextSlots.cut(text, column.bytes());
+    notes.checkText(column, text, cut);
+    return cut;
+  }
+
+  private static String written(Object cell) {
+    return cell instanceof Number known ? ValueText.of(known.doubleValue(), null) : cell.toString();
   }
 
   private static Map<String, Object> fold(Map<String, ? extends @Nullable Object> row) {
@@ -114,8 +142,7 @@ public final class PredictionRowEncoder {
     if (number && cell instanceof Boolean truth) {
       return truth ? 1 : 0;
     }
-    String text =
-        cell instanceof Number known ? ValueText.of(known.doubleValue(), null) : cell.toString();
+    String text = written(cell);
     CellText parsed = CellText.of(text);
     double value = parsers.get(input).parse(parsed);
     if (number ? Double.isNaN(value) : value == CategoryCells.OTHER) {

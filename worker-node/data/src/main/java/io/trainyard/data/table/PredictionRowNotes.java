@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ final class PredictionRowNotes {
   private final Map<String, Cells> missing = new LinkedHashMap<>();
   private final Map<String, Cells> unknown = new LinkedHashMap<>();
   private final Map<String, Cells> shares = new LinkedHashMap<>();
+
+  private final Map<String, Long> textNotes = new LinkedHashMap<>();
 
   /** The cells of one column with the same fault. */
   private static final class Cells {
@@ -61,6 +64,19 @@ final class PredictionRowNotes {
     }
   }
 
+  /** Notes a text that is empty or was cut. */
+  void checkText(TextColumn column, String text, String cut) {
+    if (text.isEmpty()) {
+      textNotes.merge("Column %s has no text".formatted(column.name()), 1L, Long::sum);
+    } else if (cut.length() < text.length()) {
+      textNotes.merge(
+          "Of a long text in column %s, only the first %d bytes are read"
+              .formatted(column.name(), column.bytes()),
+          1L,
+          Long::sum);
+    }
+  }
+
   private static void add(Map<String, Cells> notes, InputColumn input, CharSequence text) {
     notes.computeIfAbsent(input.name(), name -> new Cells(input, Words.printable(text.toString())))
         .count++;
@@ -73,10 +89,11 @@ final class PredictionRowNotes {
           "There are no columns %s; typical values are used instead."
               .formatted(Words.some(List.copyOf(missing.keySet()), MISSING_NAMED)));
     } else {
-      missing.values().forEach(cells -> sentences.add(missing(cells) + rows(cells)));
+      missing.values().forEach(cells -> sentences.add(missing(cells) + rows(cells.count)));
     }
     unknown.values().forEach(cells -> sentences.add(unknown(cells)));
-    shares.values().forEach(cells -> sentences.add(share(cells) + rows(cells)));
+    shares.values().forEach(cells -> sentences.add(share(cells) + rows(cells.count)));
+    textNotes.forEach((note, count) -> sentences.add(note + rows(count)));
     int more = sentences.size() - MAX_NOTES;
     if (more <= 1) {
       return sentences;
@@ -86,8 +103,8 @@ final class PredictionRowNotes {
     return first;
   }
 
-  private static String rows(Cells cells) {
-    return cells.count > 1 ? " (" + cells.count + " rows)." : ".";
+  private static String rows(long count) {
+    return count > 1 ? " (" + count + " rows)." : ".";
   }
 
   private static String missing(Cells cells) {

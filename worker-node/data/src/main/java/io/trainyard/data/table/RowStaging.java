@@ -8,6 +8,7 @@ import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
@@ -15,10 +16,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Stages the rows of a table, each as one double for every input. Rows without a class are left out
- * and counted. Not thread-safe.
+ * Stages the rows of a table, each as one double for every input, followed by its texts. Rows
+ * without a class are left out and counted. Not thread-safe.
  */
 final class RowStaging {
   private static final int SAMPLES = 20;
@@ -27,16 +29,18 @@ final class RowStaging {
   private final TableClasses classes;
   private final ItemStaging staging;
   private final DatasetFaults faults;
+  private final StagedTexts texts;
   private final List<ItemSample> samples = new ArrayList<>();
   private long withoutClass;
 
-  RowStaging(TableClasses classes, ItemStaging staging, DatasetFaults faults) {
+  RowStaging(TableClasses classes, ItemStaging staging, DatasetFaults faults, StagedTexts texts) {
+    this.texts = texts;
     this.classes = classes;
     this.staging = staging;
     this.faults = faults;
   }
 
-  /** The first rows with their cells as text, one for each input. */
+  /** The first rows with their cells as text, one for each input and text. */
   List<ItemSample> samples() {
     return samples;
   }
@@ -48,9 +52,15 @@ final class RowStaging {
   /**
    * Stages all rows of a table.
    *
+   * @param textColumns positions of the columns with texts
    * @param classColumn position of the column with the classes
    */
-  void addAll(ProfiledTable table, ImportCellReader inputs, int classColumn, TargetSplit split)
+  void addAll(
+      ProfiledTable table,
+      ImportCellReader inputs,
+      int[] textColumns,
+      int classColumn,
+      TargetSplit split)
       throws IOException {
     String file = table.text().name();
     String className = table.layout().names().get(classColumn);
@@ -60,7 +70,7 @@ final class RowStaging {
             faults.add(
                 DatasetFault.ofLine(
                     file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
-    ByteBuffer item = ByteBuffer.allocate(inputs.size() * Double.BYTES);
+    ByteBuffer item = ByteBuffer.allocate(inputs.size() * Double.BYTES + texts.bytes());
     try (DataRows rows = table.rows(ragged)) {
       Row row = new Row();
       while (rows.read(row)) {
@@ -68,9 +78,12 @@ final class RowStaging {
         if (name == null) {
           withoutClass++;
         } else if (ClassNumbering.isValidName(name)) {
+          List<String> cells =
+              IntStream.of(textColumns).mapToObj(column -> cell(row, column)).toList();
           inputs.read(row, item.clear());
+          texts.write(cells, item);
           staging.add(split, name, item.array());
-          addSample(row, inputs, name);
+          addSample(row, inputs, cells, name);
         } else {
           faults.add(
               DatasetFault.ofLine(
@@ -80,13 +93,16 @@ final class RowStaging {
     }
   }
 
-  private void addSample(Row row, ImportCellReader inputs, String className) {
+  private void addSample(
+      Row row, ImportCellReader inputs, List<String> textCells, String className) {
     if (samples.size() < SAMPLES && samples.size() * inputs.size() < SAMPLE_CELLS) {
       samples.add(
           ItemSample.row(
               className,
-              IntStream.range(0, inputs.size())
-                  .mapToObj(input -> Words.printable(cell(row, inputs.position(input))))
+              Stream.concat(
+                      IntStream.range(0, inputs.size())
+                          .mapToObj(input -> Words.printable(cell(row, inputs.position(input)))),
+                      textCells.stream().map(TextCells::shown))
                   .toList()));
     }
   }

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
@@ -87,23 +88,42 @@ public final class TableDatasetReader {
       }
       List<TableColumn> columns =
           ColumnDetection.understand(table.layout(), table.profiles(), options);
-      List<TableColumn> inputs = columns.stream().filter(TableColumn::isInput).toList();
+      List<TableColumn> inputs = inputs(columns);
+      List<TableColumn> textColumns = columns.stream().filter(TableColumn::text).toList();
+      StagedTexts texts =
+          new StagedTexts(
+              textColumns.stream().map(TableColumn::name).toList(),
+              new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
       TableColumn classes = classColumn(columns);
-      RowStaging rows = new RowStaging(new TableClasses(classes.words()), staging, faults);
-      rows.addAll(table, ImportCellReader.of(inputs), classes.index(), TargetSplit.TRAINING);
+      RowStaging rows = new RowStaging(new TableClasses(classes.words()), staging, faults, texts);
+      int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
+      rows.addAll(
+          table, ImportCellReader.of(inputs), textPositions, classes.index(), TargetSplit.TRAINING);
       if (test.isPresent()) {
         try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
           List<TableColumn> needed = new ArrayList<>(inputs);
+          needed.addAll(textColumns);
           needed.add(classes);
           int[] found = find(table, needed, other);
           ImportCellReader cells =
               ImportCellReader.in(other, inputs, Arrays.copyOf(found, inputs.size()));
-          rows.addAll(other, cells, found[inputs.size()], TargetSplit.TEST);
+          int last = found.length - 1;
+          rows.addAll(
+              other,
+              cells,
+              Arrays.copyOfRange(found, inputs.size(), last),
+              found[last],
+              TargetSplit.TEST);
         }
       }
       List<String> warnings = TableWarnings.of(table, columns, options, rows.withoutClass());
-      return toDataset(table, columns, rows.samples(), warnings);
+      return toDataset(table, columns, texts, rows.samples(), warnings);
     }
+  }
+
+  /** The columns that become numbers. */
+  private static List<TableColumn> inputs(List<TableColumn> columns) {
+    return columns.stream().filter(column -> column.isInput() && !column.text()).toList();
   }
 
   private static TableColumn classColumn(List<TableColumn> columns) {
@@ -133,22 +153,25 @@ public final class TableDatasetReader {
   private ParsedDataset toDataset(
       ProfiledTable table,
       List<TableColumn> columns,
+      StagedTexts texts,
       List<ItemSample> samples,
       List<String> warnings)
       throws IOException {
     List<String> all = new ArrayList<>(warnings);
+    all.addAll(texts.warnings());
     all.addAll(DatasetCheck.check(staging, faults));
-    List<TableColumn> inputs = columns.stream().filter(TableColumn::isInput).toList();
-    int rowBytes = inputs.size() * Double.BYTES;
+    List<TableColumn> inputs = inputs(columns);
+    int rowBytes = inputs.size() * Double.BYTES + texts.bytes();
     StagedItems training = staging.trainingItems(rowBytes);
     Optional<StagedItems> test = staging.testItems(rowBytes);
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(training, test.isPresent(), inputs, example(samples)),
+            TrainingStatistics.inputs(training, test.isPresent(), inputs, example(samples), texts),
             table.layout().names(),
             table.layout().header(),
             classColumn(columns).name(),
-            table.delimiter());
+            table.delimiter(),
+            texts.columns());
     CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,

@@ -3,9 +3,11 @@ package io.trainyard.data.table;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.staging.StagedItems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Staged rows, which are encoded as they are read. Thread-safe. */
 final class TableItemSource implements IndexedItems {
@@ -13,11 +15,13 @@ final class TableItemSource implements IndexedItems {
   private final CategoryRenumbering inputs;
   private final ItemEncoder encoder;
   private final ItemShape shape;
+  private final TextSlots texts;
 
   TableItemSource(StagedItems rows, CategoryRenumbering inputs) {
     this.rows = rows;
     this.inputs = inputs;
     this.encoder = new ItemEncoder(inputs.preparation());
+    this.texts = TextSlots.of(inputs.preparation());
     this.shape = ItemShape.of(inputs.preparation().itemSize());
   }
 
@@ -37,19 +41,27 @@ final class TableItemSource implements IndexedItems {
   }
 
   @Override
+  public TextSlots texts() {
+    return texts;
+  }
+
+  @Override
   public int classes() {
     return rows.classes();
   }
 
   @Override
   public void read(long index, ByteBuffer into) throws IOException {
-    ByteBuffer row = ByteBuffer.allocate(encoder.inputs() * Double.BYTES);
+    int numberBytes = encoder.inputs() * Double.BYTES;
+    ByteBuffer row = ByteBuffer.allocate(numberBytes + texts.bytes());
     rows.read(index, row);
     double[] values = new double[encoder.inputs()];
     row.flip().asDoubleBuffer().get(values);
-    for (float number : encoder.encode(inputs.withFinalPositions(values))) {
+    List<String> cutTexts = texts.read(row.array(), numberBytes);
+    for (float number : encoder.encode(inputs.withFinalPositions(values), cutTexts)) {
       into.putFloat(number);
     }
+    into.put(row.position(numberBytes));
   }
 
   @Override

@@ -82,18 +82,22 @@ public final class TableRows implements Closeable {
   public PredictionRowEncoder encoder(TablePreparation preparation) {
     List<InputColumn> inputs = preparation.inputs();
     TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
+    List<String> learned = preparation.learnedColumns();
     int[] found = trained.find(table.layout());
     if (IntStream.of(found).allMatch(column -> column < 0)) {
       throw DatasetErrors.invalidFile(
           "The table has none of the columns that the model learned from, such as %s."
-              .formatted(inputs.get(0).name()));
+              .formatted(learned.get(0)));
     }
     List<String> names = new ArrayList<>();
     List<String> meanings = new ArrayList<>(TableWarnings.skippedLines(table.skippedBelowHeader()));
     @Nullable NumericColumnFormat[] syntaxes = trained.syntaxes(table, found);
     for (int i = 0; i < found.length; i++) {
       int column = found[i];
-      names.add(column < 0 ? inputs.get(i).name() : columns().get(column));
+      names.add(column < 0 ? learned.get(i) : columns().get(column));
+    }
+    for (int i = 0; i < inputs.size(); i++) {
+      int column = found[i];
       NumericColumnFormat known = PredictionRowEncoder.syntax(inputs.get(i));
       NumericColumnFormat syntax = syntaxes[i];
       if (column >= 0 && known != null && syntax != null) {
@@ -103,6 +107,14 @@ public final class TableRows implements Closeable {
       }
     }
     return new PredictionRowEncoder(preparation, names, syntaxes, meanings);
+  }
+
+  /** The positions of the columns that a model reads as text. */
+  public int[] textColumns(TablePreparation preparation) {
+    return IntStream.of(new TrainedColumnMatcher(preparation).find(table.layout()))
+        .skip(preparation.inputs().size())
+        .filter(column -> column >= 0)
+        .toArray();
   }
 
   /** Returns the next row as texts by column name, or empty after the last one. */

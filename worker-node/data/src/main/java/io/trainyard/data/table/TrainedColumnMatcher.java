@@ -10,7 +10,9 @@ import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.cell.WordIndex;
+import io.trainyard.data.table.cell.Wording;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.TextDetection;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
 import io.trainyard.data.table.file.Row;
@@ -19,8 +21,10 @@ import io.trainyard.data.table.file.TableLayout;
 import io.trainyard.data.table.file.TableText;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * it need not be said again. A new table may still be written in another way.
  */
 final class TrainedColumnMatcher {
+  /** Makes each line one cell: no text has the unit separator of ASCII. */
+  private static final String NO_DELIMITER = "\u001F";
+
+  private static final int EXAMINED_ROWS = 300;
+
   private final TablePreparation preparation;
   private final List<String> inputs;
 
@@ -37,10 +46,14 @@ final class TrainedColumnMatcher {
 
   TrainedColumnMatcher(TablePreparation preparation) {
     this.preparation = preparation;
-    this.inputs = preparation.inputs().stream().map(InputColumn::name).toList();
+    this.inputs = preparation.learnedColumns();
     List<String> withoutClass = new ArrayList<>(preparation.columns());
     withoutClass.remove(preparation.classColumn());
-    this.columnLists = List.of(preparation.columns(), withoutClass, inputs);
+    List<String> learned = new ArrayList<>(inputs);
+    learned.sort(
+        Comparator.comparingInt(
+            name -> preparation.texts().isEmpty() ? 0 : preparation.columns().indexOf(name)));
+    this.columnLists = List.of(preparation.columns(), withoutClass, learned);
   }
 
   /**
@@ -48,6 +61,33 @@ final class TrainedColumnMatcher {
    * much that the model knows as the detected one.
    */
   TableLayout detect(TableText text) throws IOException {
+    TableLayout cells = detectCells(text);
+    return preparation.hasOnlyOneText() && !isTable(text, cells)
+        ? LayoutDetection.detect(text, NO_DELIMITER, this::isHeader)
+        : cells;
+  }
+
+  /** Whether a file has several columns, and not a text with commas and blanks in each line. */
+  private boolean isTable(TableText text, TableLayout layout) throws IOException {
+    if (layout.width() == 1 || layout.delimiter().equals(" ")) {
+      return false;
+    }
+    if (layout.delimiter().equals("\t") || (layout.header() && countNames(layout.names()) > 0)) {
+      return true;
+    }
+    LongAdder ragged = new LongAdder();
+    try (DataRows rows =
+        DataRows.open(text, layout, (line, cells) -> ragged.increment(), SkippedRows.SHORT_NOTES)) {
+      Row row = new Row();
+      int read = 0;
+      while (read < EXAMINED_ROWS && rows.read(row)) {
+        read++;
+      }
+      return read > 1 && ragged.sum() + rows.notes() + layout.notes() == 0;
+    }
+  }
+
+  private TableLayout detectCells(TableText text) throws IOException {
     TableLayout detected = LayoutDetection.detect(text, null, this::isHeader);
     String delimiter = preparation.delimiter();
     if (delimiter == null || text.delimiter() != null || delimiter.equals(detected.delimiter())) {
@@ -59,6 +99,9 @@ final class TrainedColumnMatcher {
 
   /** Rows with totals are skipped unless the model knows such a word as a value. */
   SkippedRows skippedRows() {
+    if (!preparation.texts().isEmpty()) {
+      return SkippedRows.SHORT_NOTES;
+    }
     boolean known =
         preparation.inputs().stream()
             .filter(CategoryInput.class::isInstance)
@@ -103,8 +146,19 @@ final class TrainedColumnMatcher {
     int[] positions = positions(row.size());
     return IntStream.range(0, positions.length)
         .filter(i -> positions[i] >= 0)
-        .mapToLong(i -> vote(preparation.inputs().get(i), CellText.of(row.get(positions[i]))))
+        .mapToLong(
+            i ->
+                i < preparation.inputs().size()
+                    ? vote(preparation.inputs().get(i), CellText.of(row.get(positions[i])))
+                    : voteForText(row.get(positions[i]), row.size()))
         .sum();
+  }
+
+  /** A single word alone in its line is a text, unless it is a usual name of such a column. */
+  private static int voteForText(String cell, int width) {
+    boolean text =
+        Wording.of(cell) != Wording.NAME || (width == 1 && !TextDetection.isTextName(cell));
+    return text ? 1 : 0;
   }
 
   private static int vote(InputColumn input, CellText cell) {
@@ -133,9 +187,20 @@ final class TrainedColumnMatcher {
     int[] byName = layout.find(inputs);
     boolean named =
         layout.header()
+            && !(preparation.hasOnlyOneText() && layout.width() == 1)
             && (preparation.header() || IntStream.of(byName).allMatch(column -> column >= 0));
     int[] byPosition = named ? byName : positions(layout.width());
-    return byPosition.length == 0 ? byName : byPosition;
+    int[] found = byPosition.length == 0 ? byName : byPosition;
+    return preparation.hasOnlyOneText() && found[0] < 0 ? new int[] {textByName(layout)} : found;
+  }
+
+  /** The only column with a usual name for texts, or -1. */
+  private static int textByName(TableLayout layout) {
+    int[] named =
+        IntStream.range(0, layout.width())
+            .filter(column -> TextDetection.isTextName(layout.names().get(column)))
+            .toArray();
+    return named.length == 1 ? named[0] : -1;
   }
 
   /**
@@ -148,8 +213,8 @@ final class TrainedColumnMatcher {
   @Nullable NumericColumnFormat[] syntaxes(ProfiledTable table, int[] found) {
     boolean alike = isWrittenAlike(table, found);
     boolean comma = ColumnDetection.suggestDecimalComma(table.layout(), table.profiles());
-    @Nullable NumericColumnFormat[] syntaxes = new NumericColumnFormat[found.length];
-    for (int i = 0; i < found.length; i++) {
+    @Nullable NumericColumnFormat[] syntaxes = new NumericColumnFormat[preparation.inputs().size()];
+    for (int i = 0; i < syntaxes.length; i++) {
       NumericColumnFormat trained = PredictionRowEncoder.syntax(preparation.inputs().get(i));
       syntaxes[i] =
           found[i] < 0 || trained == null
@@ -164,7 +229,7 @@ final class TrainedColumnMatcher {
 
   private boolean isWrittenAlike(ProfiledTable table, int[] found) {
     long agreeing = 0;
-    for (int i = 0; i < found.length; i++) {
+    for (int i = 0; i < preparation.inputs().size(); i++) {
       NumericColumnFormat trained = PredictionRowEncoder.syntax(preparation.inputs().get(i));
       if (found[i] >= 0 && trained != null) {
         agreeing += ColumnDetection.agreement(table.profiles().get(found[i]), trained);

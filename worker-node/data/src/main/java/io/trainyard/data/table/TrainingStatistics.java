@@ -40,7 +40,7 @@ final class TrainingStatistics {
 
   private TrainingStatistics(List<TableColumn> columns, long trainingRows) {
     int size = columns.size();
-    int sampled = (int) Math.max(1, Math.min(trainingRows, SAMPLED_NUMBERS / size));
+    int sampled = (int) Math.max(1, Math.min(trainingRows, SAMPLED_NUMBERS / Math.max(1, size)));
     this.columns = columns;
     this.means = new double[size];
     this.squares = new double[size];
@@ -62,20 +62,26 @@ final class TrainingStatistics {
    *
    * @param withTest whether there is a test set, so that none is held out
    * @param examples the cells of a row as text
+   * @param texts receives the texts of the training rows
    */
   static List<InputColumn> inputs(
-      StagedItems items, boolean withTest, List<TableColumn> columns, List<String> examples)
+      StagedItems items,
+      boolean withTest,
+      List<TableColumn> columns,
+      List<String> examples,
+      StagedTexts texts)
       throws IOException {
     SplitAssignment splits =
         withTest
             ? SplitAssignment.withValidation(items.items())
             : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
     TrainingStatistics statistics = new TrainingStatistics(columns, splits.size(Split.TRAINING));
-    ByteBuffer row = ByteBuffer.allocate(columns.size() * Double.BYTES);
+    ByteBuffer row = ByteBuffer.allocate(columns.size() * Double.BYTES + texts.bytes());
     for (long index = 0; index < items.items(); index++) {
       if (splits.splitOf(index) == Split.TRAINING) {
         items.read(index, row.clear());
         statistics.add(row.flip());
+        texts.addTraining(row.array(), row.position());
       }
     }
     return IntStream.range(0, columns.size())

@@ -61,7 +61,7 @@ class PredictionRowEncoderTest {
       long item = 0;
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
         if (item < table.training().items()) {
-          assertThat(encoder.encode(row.get()))
+          assertThat(encoder.encode(row.get()).numbers())
               .as("row %d: %s", item, row.get())
               .containsExactly(TableFixture.item(table, item));
           item++;
@@ -100,14 +100,21 @@ class PredictionRowEncoderTest {
       float[] expected = TableFixture.item(table, 4);
 
       assertThat(
-              encoder.encode(
-                  Map.of("day", "5.3.2026", "size", "6.0", "colour", "blue", "wild", "yes")))
+              encoder
+                  .encode(Map.of("day", "5.3.2026", "size", "6.0", "colour", "blue", "wild", "yes"))
+                  .numbers())
           .containsExactly(expected);
       assertThat(
-              encoder.encode(
-                  Map.of("SIZE", 6, "wild", true, "day", "2026-03-05", "Colour ", "BLUE", "x", 1)))
+              encoder
+                  .encode(
+                      Map.of(
+                          "SIZE", 6, "wild", true, "day", "2026-03-05", "Colour ", "BLUE", "x", 1))
+                  .numbers())
           .containsExactly(expected);
-      assertThat(encoder.encode(Map.of("size", 6, "wild", true, "day", 20260305, "colour", "blue")))
+      assertThat(
+              encoder
+                  .encode(Map.of("size", 6, "wild", true, "day", 20260305, "colour", "blue"))
+                  .numbers())
           .containsExactly(expected);
       assertThat(encoder.notes()).isEmpty();
     }
@@ -119,7 +126,7 @@ class PredictionRowEncoderTest {
       PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
       Map<String, Object> row = new HashMap<>(Map.of("day", "5.3.2026", "colour", "violet"));
       row.put("wild", null);
-      float[] item = encoder.encode(row);
+      float[] item = encoder.encode(row).numbers();
       encoder.encode(Map.of("day", "5.3.2026", "size", "big", "wild", "", "colour", "violet"));
 
       assertThat(List.of(item[2], item[3], item[4])).containsOnly(0f);
@@ -183,10 +190,10 @@ class PredictionRowEncoderTest {
         TableRows rows = TableRows.open(tables.file("new.csv", String.join("\n", lines)), folder)) {
       PredictionRowEncoder encoder = rows.encoder(preparation(table));
 
-      assertThat(encoder.encode(rows.next().orElseThrow()))
+      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));
       rows.next();
-      assertThat(encoder.encode(rows.next().orElseThrow()))
+      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 19));
     }
   }
@@ -215,7 +222,8 @@ class PredictionRowEncoderTest {
         TableRows rows =
             TableRows.open(tables.file("new.csv", "size,colour,day\n1.5,,\n,,\n,red,"), folder)) {
       PredictionRowEncoder encoder = rows.encoder(preparation(table));
-      assertThat(encoder.encode(rows.next().orElseThrow())).hasSize(table.features().size());
+      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+          .hasSize(table.features().size());
       assertThat(rows.next().orElseThrow()).containsEntry("colour", "red");
       assertThat(rows.next()).isEmpty();
       assertThat(encoder.notes()).containsExactly("There is no column wild; 0 is used instead.");
@@ -240,7 +248,7 @@ class PredictionRowEncoderTest {
         TableRows rows = TableRows.open(tables.file("new.csv", withoutClass), folder)) {
       PredictionRowEncoder encoder = rows.encoder(preparation(table));
 
-      assertThat(encoder.encode(rows.next().orElseThrow()))
+      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));
       assertThat(encoder.notes()).isEmpty();
     }

@@ -2,6 +2,9 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
@@ -11,8 +14,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Writes small tables and reads them as datasets. */
 final class TableFixture {
@@ -60,6 +67,24 @@ final class TableFixture {
     float[] numbers = new float[item.capacity() / Float.BYTES];
     item.flip().asFloatBuffer().get(numbers);
     return numbers;
+  }
+
+  /** The items as a chunk gives them back. */
+  static List<ItemContent> contents(IndexedItems items) throws IOException {
+    ChunkCodec codec =
+        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.classes());
+    List<ItemContent> contents = new ArrayList<>();
+    codec.pack(
+        items,
+        LongStream.range(0, items.items()).iterator(),
+        (raw, count) ->
+            IntStream.range(0, count).mapToObj(codec.unpack(raw)::content).forEach(contents::add));
+    return contents;
+  }
+
+  /** The first text of each item. */
+  static List<String> texts(IndexedItems items) throws IOException {
+    return contents(items).stream().map(item -> item.texts().get(0)).toList();
   }
 
   /** The number of an item as it was in the file. */

@@ -41,9 +41,11 @@ class TableRowsTest {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
       PredictionRowEncoder encoder = same.encoder(preparation);
       float[] expected =
-          new PredictionRowEncoder(preparation).encode(Map.of("bill_length_mm", 30, "x_1", 12));
+          new PredictionRowEncoder(preparation)
+              .encode(Map.of("bill_length_mm", 30, "x_1", 12))
+              .numbers();
 
-      assertThat(encoder.encode(same.next().orElseThrow())).isEqualTo(expected);
+      assertThat(encoder.encode(same.next().orElseThrow()).numbers()).isEqualTo(expected);
       assertThat(encoder.notes()).isEmpty();
       PredictionRowEncoder unclear = other.encoder(preparation);
       unclear.encode(other.next().orElseThrow());
@@ -98,10 +100,11 @@ class TableRowsTest {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
       PredictionRowEncoder encoder = rows.encoder(preparation);
 
-      assertThat(encoder.encode(rows.next().orElseThrow()))
+      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
           .isEqualTo(
               new PredictionRowEncoder(preparation)
-                  .encode(Map.of("date", "2024-03-01", "length", 1)));
+                  .encode(Map.of("date", "2024-03-01", "length", 1))
+                  .numbers());
       assertThat(encoder.notes())
           .containsExactly("In column date, 03/01/2024 was read as 2024-03-01.");
     }

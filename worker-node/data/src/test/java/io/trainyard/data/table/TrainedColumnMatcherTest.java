@@ -37,7 +37,7 @@ class TrainedColumnMatcherTest {
     try (TableRows rows = TableRows.open(tables.file(file, text), folder, preparation)) {
       PredictionRowEncoder encoder = rows.encoder(preparation);
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
-        items.add(encoder.encode(row.get()));
+        items.add(encoder.encode(row.get()).numbers());
       }
       assertThat(encoder.notes()).isEmpty();
     }

@@ -103,9 +103,10 @@ class TypedTablesTest {
       PredictionRowEncoder encoder =
           new PredictionRowEncoder((TablePreparation) Objects.requireNonNull(read.preparation()));
       float[] expected = TableFixture.item(read, 1);
-      assertThat(encoder.encode(Map.of("created_at", "2024-03-02T12:00", "length", 1.25)))
+      assertThat(encoder.encode(Map.of("created_at", "2024-03-02T12:00", "length", 1.25)).numbers())
           .isEqualTo(expected);
-      assertThat(encoder.encode(Map.of("created_at", 45353.5, "length", 1.25))).isEqualTo(expected);
+      assertThat(encoder.encode(Map.of("created_at", 45353.5, "length", 1.25)).numbers())
+          .isEqualTo(expected);
     }
   }
 

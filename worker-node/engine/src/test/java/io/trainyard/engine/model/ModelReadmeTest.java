@@ -103,7 +103,8 @@ class ModelReadmeTest {
     assertThat(said).hasSize(rows.size());
     for (int i = 0; i < rows.size(); i++) {
       assertThat(said.get(i)).as("%s", rows.get(i)).isNotEmpty();
-      assertPrediction(said.get(i), model.predictNumbers(List.of(encoder.encode(rows.get(i))))[0]);
+      assertPrediction(
+          said.get(i), model.predictNumbers(List.of(encoder.encode(rows.get(i)).numbers()))[0]);
     }
   }
 

@@ -3,6 +3,8 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -153,6 +155,14 @@ final class DatasetPublisher {
         full ? blobs.replicas() : 1,
         details.warnings(),
         manifest.kind(),
-        details.classItems());
+        details.classItems(),
+        List.of(),
+        textColumns(manifest));
+  }
+
+  private static List<String> textColumns(DatasetManifest manifest) {
+    return manifest.preparation() instanceof TablePreparation table
+        ? table.texts().stream().map(TextColumn::name).toList()
+        : List.of();
   }
 }

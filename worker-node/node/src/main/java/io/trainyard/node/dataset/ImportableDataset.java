@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
@@ -94,6 +95,13 @@ public record ImportableDataset(
     require(
         features == null || features.size() == manifest.itemSize(),
         "it does not have a name for each column");
+    if (manifest.preparation() instanceof TablePreparation table && !table.texts().isEmpty()) {
+      require(
+          table.itemSize() == manifest.itemSize()
+              && manifest.numberFormat() == NumberFormat.FLOAT
+              && table.texts().stream().allMatch(text -> text.meanBytes() >= 0),
+          "its items do not fit its columns of texts");
+    }
   }
 
   /**

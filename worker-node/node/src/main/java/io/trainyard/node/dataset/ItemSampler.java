@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
@@ -12,8 +13,11 @@ import io.trainyard.data.picture.ItemPictureEncoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
@@ -49,12 +53,32 @@ public final class ItemSampler {
   /** One item of a stored chunk for display. */
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
-    return toSample(
-        new ItemShape(manifest.itemShape()),
-        manifest.numberFormat(),
-        Optional.ofNullable(manifest.features()).orElse(List.of()),
-        manifest.labels().get(chunk.label(index)),
-        chunk.item(index));
+    ItemSample sample =
+        toSample(
+            new ItemShape(manifest.itemShape()),
+            manifest.numberFormat(),
+            Optional.ofNullable(manifest.features()).orElse(List.of()),
+            manifest.labels().get(chunk.label(index)),
+            chunk.item(index));
+    return manifest.preparation() instanceof TablePreparation table && !table.texts().isEmpty()
+        ? withTexts(sample, table, chunk.texts(index))
+        : sample;
+  }
+
+  /** Adds the texts, and shows their lengths as people count them. */
+  private static ItemSample withTexts(
+      ItemSample sample, TablePreparation table, List<String> texts) {
+    List<String> values = new ArrayList<>(Objects.requireNonNull(sample.values()));
+    Map<String, String> byColumn = new LinkedHashMap<>();
+    for (int i = 0; i < texts.size(); i++) {
+      String text = texts.get(i);
+      byColumn.put(table.texts().get(i).name(), text);
+      int lengthAt = table.itemSize() - texts.size() + i;
+      if (lengthAt < values.size()) {
+        values.set(lengthAt, Integer.toString(text.codePointCount(0, text.length())));
+      }
+    }
+    return new ItemSample(sample.label(), null, values, byColumn);
   }
 
   private static ItemSample toSample(

@@ -8,11 +8,13 @@ import io.trainyard.data.idx.IdxFilePaths;
 import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.picture.PictureDatasetReader;
 import io.trainyard.data.picture.PictureOptions;
+import io.trainyard.data.picture.folder.TextArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.TableDatasetReader;
+import io.trainyard.data.table.TextFolderReader;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
@@ -63,6 +65,14 @@ final class UploadParser {
           toUploadFile(csv.table()), toOptionalFile(csv.test()), options, folder, limits, holdOut);
     }
     Content.Pictures pictures = (Content.Pictures) content;
+    if (TextArchive.hasTexts(toUploadFile(pictures.archive()))) {
+      return TextFolderReader.read(
+          toUploadFile(pictures.archive()),
+          toOptionalFile(pictures.test()),
+          folder,
+          limits,
+          holdOut);
+    }
     return PictureDatasetReader.read(
         toUploadFile(pictures.archive()),
         toOptionalFile(pictures.test()),

@@ -102,6 +102,14 @@ final class ClassColumn {
     return findByPosition();
   }
 
+  static boolean hasClassName(TableColumn column) {
+    return hasName(column, CLEAR_NAMES) || hasName(column, USUAL_NAMES);
+  }
+
+  static boolean mayHaveClasses(TableColumn column) {
+    return isCandidate(column, ClassNumbering.MAX_CLASSES) && !isQuantity(column);
+  }
+
   private static boolean hasName(TableColumn column, Set<String> names) {
     String name = column.name().toLowerCase(Locale.ROOT);
     return names.contains(name) || names.contains(name.replaceFirst(".*[^\\p{L}]", ""));
@@ -164,10 +172,7 @@ final class ClassColumn {
   private RuntimeException question(TableColumn last) {
     TableColumn end = columns.get(columns.size() - 1);
     Optional<TableColumn> empty =
-        columns.stream()
-            .filter(column -> hasName(column, CLEAR_NAMES) || hasName(column, USUAL_NAMES))
-            .filter(ClassColumn::isEmpty)
-            .findFirst();
+        columns.stream().filter(ClassColumn::hasClassName).filter(ClassColumn::isEmpty).findFirst();
     if (empty.isPresent() || (candidates.isEmpty() && isEmpty(end))) {
       return withoutClasses(empty.orElse(end));
     }

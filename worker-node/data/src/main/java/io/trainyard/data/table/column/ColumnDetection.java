@@ -9,8 +9,11 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.file.TableLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Decides what becomes of each column of a table, by its cells and the options of the upload. */
@@ -27,6 +30,8 @@ public final class ColumnDetection {
   private final UploadOptions options;
   private final Map<Integer, ColumnUse> askedUses = new HashMap<>();
 
+  private final Set<Integer> askedTexts = new HashSet<>();
+
   private ColumnDetection(TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     this.layout = layout;
     this.profiles = profiles;
@@ -36,6 +41,12 @@ public final class ColumnDetection {
     if (label != null) {
       askedUses.values().removeIf(use -> use == ColumnUse.CLASS);
       askedUses.put(find("label", label), ColumnUse.CLASS);
+    }
+    for (String name : options.textColumns()) {
+      int column = find("textColumns", name);
+      if (askedUses.putIfAbsent(column, ColumnUse.CATEGORY) == null) {
+        askedTexts.add(column);
+      }
     }
   }
 
@@ -152,7 +163,24 @@ public final class ColumnDetection {
         columns.stream()
             .map(column -> column.index() == classes ? column.asClass() : judge(column))
             .toList();
-    return judged.stream().anyMatch(TableColumn::isInput) ? judged : withIds(judged);
+    List<TableColumn> used = withOnlyText(judged);
+    TextDetection.checkCount(used);
+    return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
+  }
+
+  /** Short or repeated texts count, too, if nothing else can be learned from. */
+  private List<TableColumn> withOnlyText(List<TableColumn> columns) {
+    long inputs = columns.stream().filter(TableColumn::isInput).count();
+    return columns.stream()
+        .map(column -> isTextAlone(column, inputs) ? column.asText() : column)
+        .toList();
+  }
+
+  private boolean isTextAlone(TableColumn column, long inputs) {
+    return inputs == (column.isInput() ? 1 : 0)
+        && column.use() != ColumnUse.CLASS
+        && !askedUses.containsKey(column.index())
+        && TextDetection.isTextAlone(column, column.isInput());
   }
 
   /** Uses numbers that only look like ids after all if nothing else can be learned from. */
@@ -172,10 +200,22 @@ public final class ColumnDetection {
                       .filter(column -> column.reason() != null)
                       .limit(COLUMNS_NAMED)
                       .map(column -> column.name() + ": " + column.reason())
-                      .collect(Collectors.joining(" ")))
+                      .collect(Collectors.joining(" "))
+                  + textHint(columns))
           .withReason(ReasonCode.NO_INPUTS);
     }
     return restored;
+  }
+
+  private static String textHint(List<TableColumn> columns) {
+    return columns.stream()
+            .anyMatch(
+                column ->
+                    column.reason() != null
+                        && column.syntax() == null
+                        && column.profile().values() > 0)
+        ? " To learn from a column as text, name it in the option textColumns (--column NAME=text)."
+        : "";
   }
 
   /** Whether the header says that the column has ids; new rows always have other ones. */
@@ -196,17 +236,49 @@ public final class ColumnDetection {
     if (free.isEmpty()) {
       throw DatasetErrors.invalidOption("columnUses", "No column is left for the classes.");
     }
-    return ClassColumn.find(
-        free, free.stream().filter(column -> judge(column).isInput()).toList(), layout.header());
+    List<TableColumn> informative =
+        free.stream()
+            .map(this::judge)
+            .filter(column -> column.isInput() && !column.text())
+            .toList();
+    return classesOfTexts(columns, informative)
+        .orElseGet(() -> ClassColumn.find(free, informative, layout.header()));
+  }
+
+  /** Beside a column of texts, a single other column has the classes, however many they are. */
+  private Optional<TableColumn> classesOfTexts(
+      List<TableColumn> columns, List<TableColumn> informative) {
+    List<TableColumn> texts =
+        columns.stream()
+            .filter(
+                column ->
+                    judge(column).text()
+                        || isTextAlone(judge(column), judge(column).isInput() ? 1 : 0))
+            .toList();
+    List<TableColumn> others =
+        informative.stream().filter(column -> !texts.contains(column)).toList();
+    boolean named = columns.stream().anyMatch(ClassColumn::hasClassName);
+    return !named
+            && !texts.isEmpty()
+            && others.size() == 1
+            && ClassColumn.mayHaveClasses(others.get(0))
+        ? Optional.of(others.get(0))
+        : Optional.empty();
   }
 
   private TableColumn judge(TableColumn column) {
     ColumnUse asked = askedUses.get(column.index());
+    if (askedTexts.contains(column.index())) {
+      return column.asText();
+    }
     if (asked != null) {
       return asked == ColumnUse.LEFT_OUT ? column.leftOut(null) : column;
     }
     boolean named = !layout.unnamed().get(column.index());
     String reason = UninformativeColumns.reason(column, layout.header(), named);
+    if (TextDetection.isText(column, reason == null)) {
+      return column.asText();
+    }
     return reason == null ? column : column.leftOut(reason);
   }
 

@@ -25,16 +25,26 @@ public final class ColumnPreviews {
         column.reason(),
         gaps(column, range),
         Math.min(ColumnPreview.MAX_COUNTED, profile.texts().size()),
-        range == null ? someValues(column) : List.of(),
+        range == null && !column.text() ? someValues(column) : List.of(),
         range == null || range.count() == 0 ? null : column.lowest(),
         range == null || range.count() == 0 ? null : column.highest(),
-        profile.texts().size() == 0 ? "" : Words.printable(profile.texts().word(0)));
+        example(column),
+        column.text() ? true : null);
+  }
+
+  private static String example(TableColumn column) {
+    ColumnProfile profile = column.profile();
+    if (column.text()) {
+      return profile.wording().example();
+    }
+    return profile.texts().size() == 0 ? "" : Words.printable(profile.texts().word(0));
   }
 
   private static long gaps(TableColumn column, @Nullable NumberProfile range) {
     ColumnProfile profile = column.profile();
     if (range == null) {
-      boolean counted = column.use() != ColumnUse.LEFT_OUT && !profile.hasManyTexts();
+      boolean counted =
+          column.use() != ColumnUse.LEFT_OUT && !profile.hasManyTexts() && !column.text();
       return counted ? profile.cells() - column.words().total() : profile.gaps();
     }
     long gapNumbers = column.gapNumbers().stream().mapToLong(range::countOf).sum();

@@ -23,6 +23,7 @@ public final class ColumnProfile {
       new TwoReadings(
           text -> DateCells.parseDate(text, false), text -> DateCells.parseDate(text, true));
   private final NumberProfile times = new NumberProfile();
+  private final TextProfile wording = new TextProfile();
   private long cells;
   private long empty;
   private long gaps;
@@ -89,6 +90,7 @@ public final class ColumnProfile {
       return;
     }
     differentWords++;
+    wording.add(text, count);
     double truth = YesNoCells.parse(text);
     if (Double.isNaN(truth)) {
       otherWords += count;
@@ -150,6 +152,10 @@ public final class ColumnProfile {
 
   TwoReadings dates() {
     return dates;
+  }
+
+  TextProfile wording() {
+    return wording;
   }
 
   NumberProfile times() {

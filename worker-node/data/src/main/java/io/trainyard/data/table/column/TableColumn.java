@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param syntax how its numbers are written; null for words
  * @param reason why it is left out or used in an unexpected way, as a sentence
  * @param gapNumbers numbers such as -999 that stand for missing values
+ * @param text whether it is learned from as text; its use is then CATEGORY
  */
 public record TableColumn(
     int index,
@@ -22,9 +23,21 @@ public record TableColumn(
     @Nullable NumericColumnFormat syntax,
     @Nullable String reason,
     List<Double> gapNumbers,
-    ColumnProfile profile) {
+    ColumnProfile profile,
+    boolean text) {
   public TableColumn {
     gapNumbers = List.copyOf(gapNumbers);
+  }
+
+  TableColumn(
+      int index,
+      String name,
+      ColumnUse use,
+      @Nullable NumericColumnFormat syntax,
+      @Nullable String reason,
+      List<Double> gapNumbers,
+      ColumnProfile profile) {
+    this(index, name, use, syntax, reason, gapNumbers, profile, /* text= */ false);
   }
 
   /** Whether the network learns from the column. */
@@ -55,6 +68,16 @@ public record TableColumn(
         : this;
   }
 
+  TableColumn asText() {
+    return new TableColumn(
+        index, name, ColumnUse.CATEGORY, null, null, List.of(), profile, /* text= */ true);
+  }
+
+  /** The room for each of the column's texts, in bytes. */
+  public int textBytes() {
+    return profile.wording().width();
+  }
+
   TableColumn asClass() {
     return new TableColumn(index, name, ColumnUse.CLASS, syntax, null, List.of(), profile);
   }
@@ -66,15 +89,15 @@ public record TableColumn(
 
   /** The lowest number or date as text. */
   String lowest() {
-    return text(range().lowest());
+    return valueText(range().lowest());
   }
 
   /** The highest number or date as text. */
   String highest() {
-    return text(range().highest());
+    return valueText(range().highest());
   }
 
-  private String text(double value) {
+  private String valueText(double value) {
     boolean compactDate = use == ColumnUse.DATE && profile.dates().count() == 0;
     return ValueText.of(
         compactDate && syntax != null && syntax != NumericColumnFormat.TIME

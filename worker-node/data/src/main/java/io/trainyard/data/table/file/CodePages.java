@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,8 +47,8 @@ final class CodePages {
    *
    * @param firstLetter where the first byte stands that is not ASCII
    */
-  static String find(Path file, long firstLetter) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
+  static String find(TextEncoding.Bytes file, long firstLetter) throws IOException {
+    try (InputStream in = file.open()) {
       in.skipNBytes(Math.max(0, firstLetter - 1));
       String bytes = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
       String words = UNITS.matcher(bytes).replaceAll("");

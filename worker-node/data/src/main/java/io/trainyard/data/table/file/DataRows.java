@@ -52,7 +52,7 @@ public final class DataRows implements Closeable {
     this.ragged = ragged;
     this.skipped = skipped;
     this.parser = parser;
-    this.below = new RowsBelowData(layout, skipped == SkippedRows.NOTES);
+    this.below = new RowsBelowData(layout, skipped);
   }
 
   /** Opens a table. */

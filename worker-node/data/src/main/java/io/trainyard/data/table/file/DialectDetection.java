@@ -32,6 +32,14 @@ final class DialectDetection {
    * @param delimiter the delimiter, if it is known
    */
   static Dialect detect(TableText text, @Nullable Character delimiter) throws IOException {
+    Dialect dialect = detectInHead(text, delimiter);
+    return dialect.delimiter() == '\t' && dialect.quotes() && StrayQuotes.areIn(text)
+        ? new Dialect('\t', false)
+        : dialect;
+  }
+
+  private static Dialect detectInHead(TableText text, @Nullable Character delimiter)
+      throws IOException {
     Character known = delimiter == null ? findSeparatorLine(text.head()) : delimiter;
     if (known != null) {
       return withQuotes(text, known);

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.data.table.cell.CellKind;
+import io.trainyard.data.table.cell.Wording;
 import java.util.List;
 
 /** Decides whether the first row of a table has the names of its columns. */
@@ -52,6 +53,19 @@ final class HeaderDetection {
     if (2 * measured > others.size()) {
       return CLEAR_VOTE;
     }
-    return others.stream().anyMatch(row -> row.get(column).equals(cell)) ? -1 : 1;
+    if (others.stream().anyMatch(row -> row.get(column).equals(cell))) {
+      return -1;
+    }
+    return isAmongSentences(cell, column, others) ? 0 : 1;
+  }
+
+  /** A sentence above others may be the first of them, or the question of a survey. */
+  private static boolean isAmongSentences(String cell, int column, List<List<String>> others) {
+    return Wording.of(cell) != Wording.NAME
+        && 3
+                * others.stream()
+                    .filter(row -> Wording.of(row.get(column)) == Wording.SENTENCE)
+                    .count()
+            > others.size();
   }
 }

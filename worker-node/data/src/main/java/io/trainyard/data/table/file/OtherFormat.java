@@ -64,6 +64,12 @@ enum OtherFormat {
     }
   }
 
+  /** Whether a file starts like a format that is not made of text. */
+  static boolean isBinary(byte[] head) {
+    OtherFormat found = find(head);
+    return found != null && found.compareTo(WEB_PAGE) < 0;
+  }
+
   static RuntimeException refusal(String name, String words) {
     return DatasetErrors.invalidFile(
             name + " is " + words + ", not a table. Save the table as CSV or as an .xlsx workbook.")

@@ -21,18 +21,17 @@ final class RowsBelowData {
 
   private final TableLayout layout;
   private final boolean totalsAreValues;
+  private final boolean wideRowsAreData;
   private final TotalsRowDetection totals = new TotalsRowDetection();
   private final Deque<Row> rows = new ArrayDeque<>();
   private boolean afterTotals;
   private boolean notesAreData;
   private int released;
 
-  /**
-   * @param totalsAreValues whether a word such as total is a usual value of the table
-   */
-  RowsBelowData(TableLayout layout, boolean totalsAreValues) {
+  RowsBelowData(TableLayout layout, SkippedRows skipped) {
     this.layout = layout;
-    this.totalsAreValues = totalsAreValues;
+    this.wideRowsAreData = skipped == SkippedRows.SHORT_NOTES;
+    this.totalsAreValues = wideRowsAreData || skipped == SkippedRows.NOTES;
   }
 
   /** Learns from the first row, above which there is no data. */
@@ -77,7 +76,7 @@ final class RowsBelowData {
   }
 
   private boolean isNote(Row row, boolean wide, boolean separate) {
-    if (wide && !afterTotals && row.filled(2) > 1) {
+    if (wide && (wideRowsAreData || (!afterTotals && row.filled(2) > 1))) {
       return false;
     }
     int first = 0;

@@ -10,5 +10,8 @@ public enum SkippedRows {
   /** Totals below all data. A new row needs an answer even if most of its values are missing. */
   TOTALS,
   /** Only notes, because a word such as total is a usual value of this table. */
-  NOTES
+  NOTES,
+
+  /** Only notes with fewer cells than the table, because a sentence alone can be a row. */
+  SHORT_NOTES
 }

@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,37 +26,50 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
    * @param name name of the file for messages
    */
   static TextEncoding detect(String name, Path file) throws IOException {
+    return find(name, () -> Files.newInputStream(file))
+        .orElseThrow(() -> OtherFormat.refusal(name, "a binary file"));
+  }
+
+  /** Bytes that can be read several times. */
+  @FunctionalInterface
+  interface Bytes {
+    InputStream open() throws IOException;
+  }
+
+  /** Like {@link #detect}, but empty for a binary file. */
+  static Optional<TextEncoding> find(String name, Bytes file) throws IOException {
     byte[] head;
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = file.open()) {
       head = in.readNBytes(BUFFER);
     }
     if (startsWith(head, 0xEF, 0xBB, 0xBF)) {
-      return new TextEncoding(StandardCharsets.UTF_8, 3, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_8, 3, null));
     }
     if (startsWith(head, 0xFF, 0xFE)) {
-      return new TextEncoding(StandardCharsets.UTF_16LE, 2, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_16LE, 2, null));
     }
     if (startsWith(head, 0xFE, 0xFF)) {
-      return new TextEncoding(StandardCharsets.UTF_16BE, 2, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_16BE, 2, null));
     }
     if (zeroShare(head, 1) > 0.3 && zeroShare(head, 0) < 0.1) {
-      return new TextEncoding(StandardCharsets.UTF_16LE, 0, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_16LE, 0, null));
     }
     if (zeroShare(head, 0) > 0.3 && zeroShare(head, 1) < 0.1) {
-      return new TextEncoding(StandardCharsets.UTF_16BE, 0, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_16BE, 0, null));
     }
     if (zeroShare(head, 0) + zeroShare(head, 1) > 0.01) {
-      throw OtherFormat.refusal(name, "a binary file");
+      return Optional.empty();
     }
     Utf8Sequences sequences = Utf8Sequences.count(file);
     if (sequences.broken == 0) {
-      return new TextEncoding(StandardCharsets.UTF_8, 0, null);
+      return Optional.of(new TextEncoding(StandardCharsets.UTF_8, 0, null));
     }
     String codePage = CodePages.find(file, sequences.firstLetter);
     Charset charset = Charset.forName(codePage);
-    return charset.equals(StandardCharsets.UTF_8)
-        ? new TextEncoding(charset, 0, ImportNote.DAMAGED_LETTERS.sentence(name))
-        : new TextEncoding(charset, 0, ImportNote.OTHER_ENCODING.sentence(name, codePage));
+    return Optional.of(
+        charset.equals(StandardCharsets.UTF_8)
+            ? new TextEncoding(charset, 0, ImportNote.DAMAGED_LETTERS.sentence(name))
+            : new TextEncoding(charset, 0, ImportNote.OTHER_ENCODING.sentence(name, codePage)));
   }
 
   private static boolean startsWith(byte[] head, int... mark) {
@@ -84,11 +98,11 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
     /** Where the first byte stands that is not ASCII. */
     private long firstLetter = -1;
 
-    static Utf8Sequences count(Path file) throws IOException {
+    static Utf8Sequences count(Bytes file) throws IOException {
       Utf8Sequences sequences = new Utf8Sequences();
       byte[] buffer = new byte[BUFFER];
       long before = 0;
-      try (InputStream in = Files.newInputStream(file)) {
+      try (InputStream in = file.open()) {
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
           for (int i = 0; i < read; i++) {
             if (buffer[i] < 0 || sequences.missing > 0) {

@@ -22,7 +22,7 @@ final class UploadBodyDocs {
     FILES.put(
         "pictures",
         "A zip file of pictures: in one folder for each class, or with a table or file names that"
-            + " give the classes.");
+            + " give the classes. Or a zip file of .txt files, in one folder for each class.");
     FILES.put(
         "testPictures",
         "A zip file of the same structure, used as the test set; otherwise folders named `test` in"
@@ -55,6 +55,10 @@ final class UploadBodyDocs {
                 .map(use -> "`" + use + "`")
                 .collect(Collectors.joining(", "))
             + ".");
+    FIELDS.put(
+        "textColumns",
+        "For a table: columns to learn from as text, by name or by number from 1, as a JSON list such"
+            + " as `[\"review\"]`. Columns of sentences are detected.");
     FIELDS.put(
         "resize", "For pictures: the size to scale them to, as rows x columns, such as `28x28`.");
     FIELDS.put("grey", "For pictures: `true` removes colours.");

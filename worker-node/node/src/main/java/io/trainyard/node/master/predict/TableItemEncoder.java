@@ -1,15 +1,18 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.data.table.cell.WordIndex;
+import io.trainyard.data.table.file.TextFile;
 import io.trainyard.node.service.Predictor.Item;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +37,7 @@ final class TableItemEncoder implements ItemEncoder {
 
   @Override
   public void checkKind(Class<? extends Item> kind) {
-    if (kind == Item.Picture.class) {
+    if (kind == Item.Picture.class && !preparation.hasOnlyOneText()) {
       throw new TrainyardException(
               ErrorCode.INVALID_ITEM,
               "This model was trained on a table, not on pictures. Send a row with these columns: "
@@ -46,15 +49,36 @@ final class TableItemEncoder implements ItemEncoder {
 
   @Override
   public EncodedItem encode(Item item) {
-    Map<String, @Nullable Object> cells =
-        item instanceof Item.Row row ? known(row) : byName(((Item.Values) item).values());
-    return new EncodedItem(ItemContent.of(rows.encode(cells)), /* picture= */ null);
+    return new EncodedItem(rows.encode(cells(item)), /* picture= */ null);
+  }
+
+  private Map<String, @Nullable Object> cells(Item item) {
+    if (item instanceof Item.Picture file) {
+      return byName(Collections.singletonList(text(file.file())));
+    }
+    return item instanceof Item.Row row ? known(row) : byName(((Item.Values) item).values());
+  }
+
+  /** A model of one text takes a file as that text. */
+  private static String text(byte[] file) {
+    try {
+      return TextFile.read("The file", new ByteArrayInputStream(file))
+          .map(TextFile::text)
+          .orElseThrow(
+              () ->
+                  new TrainyardException(
+                          ErrorCode.INVALID_ITEM,
+                          "This model was trained on texts, and the file is no text file.")
+                      .withReason(ReasonCode.MODEL_NEEDS_TABLE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Rejects a row without any of the columns, because every answer to it would be the same. */
   private Map<String, @Nullable Object> known(Item.Row row) {
     WordIndex given = WordIndex.of(List.copyOf(row.cells().keySet()));
-    if (preparation.inputs().stream().noneMatch(input -> given.find(input.name()) >= 0)) {
+    if (preparation.learnedColumns().stream().noneMatch(name -> given.find(name) >= 0)) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_ITEM,
           "row",
@@ -64,7 +88,7 @@ final class TableItemEncoder implements ItemEncoder {
   }
 
   private Map<String, @Nullable Object> byName(List<@Nullable Object> values) {
-    List<InputColumn> inputs = preparation.inputs();
+    List<String> inputs = preparation.learnedColumns();
     if (values.size() != inputs.size()) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_ITEM,
@@ -79,14 +103,13 @@ final class TableItemEncoder implements ItemEncoder {
     }
     Map<String, @Nullable Object> cells = new LinkedHashMap<>();
     for (int i = 0; i < values.size(); i++) {
-      cells.put(inputs.get(i).name(), values.get(i));
+      cells.put(inputs.get(i), values.get(i));
     }
     return cells;
   }
 
   private String columns() {
-    return Words.some(
-        preparation.inputs().stream().map(InputColumn::name).toList(), MAX_SHOWN_COLUMNS);
+    return Words.some(preparation.learnedColumns(), MAX_SHOWN_COLUMNS);
   }
 
   @Override

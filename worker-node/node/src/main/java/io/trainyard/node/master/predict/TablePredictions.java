@@ -1,7 +1,7 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.data.table.TableRows;
@@ -10,6 +10,7 @@ import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Classifies the rows of a table file for one request. */
@@ -24,14 +25,15 @@ record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparati
           new ClassAgreement(preparation, model.provenance().labels(), rows.columns(), receiver);
       PredictionBatch batch = new PredictionBatch(networks, model, top, agreement);
       agreement.begin(rows.columns());
+      int[] texts = rows.textColumns(preparation);
       long number = 0;
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         var cells = row.get();
         number++;
         batch.add(
             Long.toString(number),
-            List.copyOf(cells.values()),
-            () -> new EncodedItem(ItemContent.of(encoder.encode(cells)), /* picture= */ null));
+            answered(cells.values(), texts),
+            () -> new EncodedItem(encoder.encode(cells), /* picture= */ null));
       }
       batch.flush();
       List<String> notes = new ArrayList<>(encoder.notes());
@@ -39,5 +41,14 @@ record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparati
       notes.addAll(agreement.notes());
       return notes;
     }
+  }
+
+  /** The cells of a row as the answer repeats them. */
+  private static List<String> answered(Collection<String> cells, int[] texts) {
+    List<String> answered = new ArrayList<>(cells);
+    for (int column : texts) {
+      answered.set(column, Csv.asText(answered.get(column)));
+    }
+    return answered;
   }
 }

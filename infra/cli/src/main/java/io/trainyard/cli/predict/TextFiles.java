@@ -1,0 +1,77 @@
+package io.trainyard.cli.predict;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.FileToClassify;
+import io.trainyard.client.FileToClassify.Kind;
+import io.trainyard.client.http.Multipart;
+import io.trainyard.contract.dataset.TablePreparation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Finds the files to classify for a model of one text, for which a .txt file is such a text. */
+record TextFiles(TablePreparation model) {
+  private static final int FIRST_LINE_BYTES = 4096;
+
+  /** Whether there is a .txt file among these files or in these folders. */
+  static boolean areAmong(List<Path> given) {
+    return given.stream()
+        .filter(Files::isReadable)
+        .anyMatch(path -> Files.isDirectory(path) ? !textsIn(path).isEmpty() : hasTextName(path));
+  }
+
+  private static boolean hasTextName(Path file) {
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".txt");
+  }
+
+  /** A text has the kind of a picture, because both are sent as whole files. */
+  List<FileToClassify> of(List<Path> given) {
+    List<FileToClassify> files = new ArrayList<>();
+    for (Path path : given) {
+      List<Path> texts = Files.isDirectory(path) ? textsIn(path) : List.of();
+      if (!texts.isEmpty()) {
+        texts.forEach(file -> files.add(new FileToClassify(file, Kind.PICTURE)));
+      } else if (hasTextName(path) && Files.isReadable(path) && !isTable(path)) {
+        files.add(new FileToClassify(path, Kind.PICTURE));
+      } else {
+        files.addAll(FileToClassify.of(List.of(path)));
+      }
+    }
+    return files;
+  }
+
+  private static List<Path> textsIn(Path folder) {
+    try {
+      return Multipart.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
+    } catch (UncheckedIOException e) {
+      throw new UsageException("The folder \"" + folder + "\" cannot be read.", e);
+    }
+  }
+
+  /** Whether the first line names the column of texts, or has tabs as the training table had. */
+  private boolean isTable(Path file) {
+    String line = firstLine(file);
+    List<String> cells =
+        Stream.of(line.split("[,;|\t]")).map(cell -> cell.replace("\"", "").strip()).toList();
+    return model.header()
+        ? cells.contains(model.texts().get(0).name())
+        : "\t".equals(model.delimiter()) && line.split("\t", -1).length == model.columns().size();
+  }
+
+  private static String firstLine(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      String start = new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8);
+      // Without these characters, the ASCII of UTF-16 and of a marked file is readable, too.
+      return start.replaceAll("[\\x00\uFEFF\uFFFD]", "").lines().findFirst().orElse("");
+    } catch (IOException e) {
+      throw new UsageException("\"" + file + "\" cannot be read: " + e.getMessage() + ".", e);
+    }
+  }
+}

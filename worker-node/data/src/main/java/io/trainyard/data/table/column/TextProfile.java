@@ -1,0 +1,50 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.cell.Wording;
+
+/** What the words of a column would be as texts. Not thread-safe. */
+final class TextProfile {
+  /** Beyond so many different cells, only some are examined, which keeps large tables fast. */
+  private static final int ALL_EXAMINED = 2000;
+
+  private static final int STEP = 17;
+
+  private final TextLengths lengths = new TextLengths();
+  private String example = "";
+  private long added;
+  private long examined;
+  private long phrases;
+  private long sentences;
+
+  void add(CharSequence text, long count) {
+    lengths.add(text, count);
+    if (added == 0) {
+      example = TextCells.shown(text.toString());
+    }
+    if (added++ < ALL_EXAMINED || added % STEP == 0) {
+      Wording wording = Wording.of(text);
+      examined++;
+      phrases += wording == Wording.NAME ? 0 : 1;
+      sentences += wording == Wording.SENTENCE ? 1 : 0;
+    }
+  }
+
+  /** Many reviews and messages are a word or two, so a third is enough. */
+  boolean hasSentences() {
+    return sentences > 0 && 3 * sentences >= examined;
+  }
+
+  boolean hasPhrases() {
+    return phrases > 0 && 2 * phrases >= examined;
+  }
+
+  /** The start of the first text. */
+  String example() {
+    return example;
+  }
+
+  int width() {
+    return lengths.width();
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.data.table.file;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.util.HashMap;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+
+/**
+ * Finds files with tabs whose quotes are part of the texts. Programs that join cells with tabs do
+ * not quote them, and a text that starts with a quote would swallow the lines below it. Used once.
+ */
+final class StrayQuotes {
+  private final Map<Integer, Long> linesByTabs = new HashMap<>();
+  private long openCells;
+  private int tabs;
+  private boolean emptyLine = true;
+  private boolean cellStart = true;
+  private boolean quoted;
+  private boolean open;
+
+  private StrayQuotes() {}
+
+  /** Whether quotes stay open although the lines are whole rows, as parts of a cell are not. */
+  static boolean areIn(TableText text) throws IOException {
+    StrayQuotes quotes = new StrayQuotes();
+    char[] buffer = new char[1 << 15];
+    try (Reader in = text.reader()) {
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        for (int i = 0; i < read; i++) {
+          quotes.add(buffer[i]);
+        }
+      }
+    }
+    quotes.add('\n');
+    LongSummaryStatistics lines =
+        quotes.linesByTabs.values().stream().mapToLong(Long::longValue).summaryStatistics();
+    return quotes.openCells > 0 && 2 * (lines.getSum() - lines.getMax()) < quotes.openCells;
+  }
+
+  private void add(char c) {
+    if (c == '\n' || c == '\r') {
+      endLine();
+    } else if (c == '\t') {
+      tabs++;
+      endCell();
+    } else {
+      quoted |= cellStart && c == '"';
+      open ^= quoted && c == '"';
+      cellStart &= c == ' ';
+      emptyLine = false;
+    }
+  }
+
+  private void endLine() {
+    endCell();
+    if (!emptyLine) {
+      linesByTabs.merge(tabs, 1L, Long::sum);
+    }
+    tabs = 0;
+    emptyLine = true;
+  }
+
+  private void endCell() {
+    openCells += open ? 1 : 0;
+    cellStart = true;
+    quoted = false;
+    open = false;
+  }
+}
