@@ -3,6 +3,8 @@ package io.trainyard.node.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
@@ -21,6 +23,7 @@ import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.service.MetricSource;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +51,13 @@ class RunServiceTest {
             workers,
             new RetryBackoff(timer, () -> 0)),
         fakeHistory,
-        new ModelService(journal, new NoModels(), (model, out) -> {}));
+        new ModelService(
+            journal,
+            new NoModels(),
+            new StoredModelOnnxWriter(
+                new NoModels(),
+                model -> new PicturePreparation(Fit.PAD),
+                file -> Path.of(file.name()))));
   }
 
   private void lostThrice(String run) {
