@@ -46,6 +46,12 @@ public enum ImportNote {
       "%d of %d pictures were scaled to %s and keep their proportions (resize changes the size)."),
   CLASSES_FROM_TABLE("The table %s gives the classes."),
   CLASSES_FROM_NAMES("The names of the pictures give the classes."),
+  DEEPER_FOLDERS(
+      "Pictures in deeper folders, such as %s, have the class of the folder above. To make those folders the classes, set the label to %d (--label)."),
+  NAMES_ENCODING(
+      "The names in %s are not in UTF-8 and were read as %s. If letters are wrong, add the unpacked folder."),
+  DEEP_PICTURES(
+      "The pictures use only %d of their 16 bits, so values up to %d are spread from black to white, also in predictions."),
   OTHER_FILE("1 file that is no picture was left out: %s."),
   OTHER_FILES("%d files that are no pictures were left out, such as %s."),
   PICTURE_WITHOUT_CLASS("1 picture without a class was left out: %s."),

@@ -1,7 +1,26 @@
 package io.trainyard.contract.dataset;
 
-/** How a picture is brought to the size of an item. */
-public record PicturePreparation(Fit fit) implements Preparation {
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a picture is brought to the size of an item.
+ *
+ * @param white the value that is white in pictures with 16 bits, such as 4095 for a camera with 12
+ *     bits; null for 65535
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PicturePreparation(Fit fit, @Nullable Integer white) implements Preparation {
+  public PicturePreparation {
+    if (white != null && white < 1) {
+      throw new IllegalArgumentException("white must be positive, not " + white);
+    }
+  }
+
+  /** For pictures that use all their bits. */
+  public PicturePreparation(Fit fit) {
+    this(fit, null);
+  }
 
   /** How a picture of another size or shape is fitted. */
   public enum Fit {

@@ -31,12 +31,8 @@ final class DefaultsForDatasetSize {
 
   private DefaultsForDatasetSize() {}
 
-  /**
-   * Returns the hyperparameters for the dataset.
-   *
-   * @param usual the default hyperparameters of the model type
-   */
-  static Hyperparameters apply(Hyperparameters usual, DatasetView dataset) {
+  static Hyperparameters of(ModelType model, DatasetView dataset) {
+    Hyperparameters usual = model.defaults;
     long items = Math.max(1, dataset.trainingItems());
     int batchSize =
         batchSize(items, Math.min(usual.batchSize(), largestBatch(dataset.itemShape())));
@@ -46,7 +42,11 @@ final class DefaultsForDatasetSize {
     long usualEpochs = table ? tableEpochs(items, usual.epochs()) : usual.epochs();
     int epochs = (int) Math.max(usualEpochs, Math.min(enough, MOST_EPOCHS));
     return new Hyperparameters(
-        epochs, batchSize, usual.learningRate(), usual.seed(), usual.additional());
+        epochs,
+        batchSize,
+        usual.learningRate(),
+        usual.seed(),
+        LayersForPictureSize.of(model, dataset.itemShape()));
   }
 
   private static long tableEpochs(long rows, int fewest) {

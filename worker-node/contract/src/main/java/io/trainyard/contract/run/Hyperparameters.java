@@ -73,11 +73,11 @@ public record Hyperparameters(
   }
 
   /**
-   * The default hyperparameters of a model type for a dataset. They fit the number of items; for
-   * MNIST and larger datasets, they are those of {@link #defaultsOf(ModelType)}.
+   * The default hyperparameters of a model type for a dataset. They fit the number and size of its
+   * items; for MNIST, they are those of {@link #defaultsOf(ModelType)}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return DefaultsForDatasetSize.apply(defaultsOf(model), dataset);
+    return DefaultsForDatasetSize.of(model, dataset);
   }
 
   /** The default hyperparameters of an MLP that learns from this encoder, which they name. */

@@ -17,8 +17,8 @@ public final class SuggestedHyperparameters {
   private SuggestedHyperparameters() {}
 
   /**
-   * Suggests augmentation for small sets of colour photos. Grey pictures are usually digits or
-   * drawings, which mean something else when they are mirrored.
+   * Suggests augmentation for small sets of colour photos. It never suggests mirroring, which turns
+   * one class into another wherever direction matters, as for arrows and letters.
    *
    * @return values as in {@link Hyperparameters#additional}; empty if there is nothing to suggest
    */
@@ -27,8 +27,7 @@ public final class SuggestedHyperparameters {
         ? Map.of(
             HyperparameterCatalog.SHIFT.key(), 0.1,
             HyperparameterCatalog.ROTATION.key(), 10.0,
-            HyperparameterCatalog.ZOOM.key(), 0.1,
-            HyperparameterCatalog.MIRROR.key(), true)
+            HyperparameterCatalog.ZOOM.key(), 0.1)
         : Map.of();
   }
 

@@ -84,6 +84,28 @@ class DefaultsForDatasetSizeTest {
     assertThat(Hyperparameters.defaultsOf(ModelType.CNN, photos).batchSize()).isEqualTo(32);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "28; 28; 32,64; 512,256", "32; 32; 32,64; 512,256", "64; 64; 32,64,64; 512,256",
+        "128; 128; 16,32,64,64; 128,256", "168; 224; 16,16,32,64,64; 64,256",
+            "12; 900; 32,64; 256,256"
+      })
+  void theLayersFitTheSizeOfThePictures(int rows, int columns, String filters, String units) {
+    DatasetView photos =
+        dataset(150, DatasetManifest.IMAGE_CLASSIFICATION, List.of(rows, columns, 3));
+
+    assertThat(
+            Hyperparameters.defaultsOf(ModelType.CNN, photos)
+                .get(HyperparameterCatalog.FILTERS, ModelType.CNN))
+        .isEqualTo(HyperparameterCatalog.FILTERS.fromText(filters));
+    assertThat(
+            Hyperparameters.defaultsOf(ModelType.MLP, photos)
+                .get(HyperparameterCatalog.UNITS, ModelType.MLP))
+        .isEqualTo(HyperparameterCatalog.UNITS.fromText(units));
+  }
+
   private static DatasetView dataset(long items, String kind) {
     return dataset(items, kind, List.of(4));
   }

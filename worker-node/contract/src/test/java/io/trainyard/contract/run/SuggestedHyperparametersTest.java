@@ -12,12 +12,12 @@ class SuggestedHyperparametersTest {
   private static final String PICTURES = DatasetManifest.IMAGE_CLASSIFICATION;
 
   @Test
-  void fewColourPhotosAreChangedAtRandom() {
+  void fewColourPhotosAreChangedAtRandomButNotMirrored() {
     Hyperparameters suggested =
         new Hyperparameters(
             1, 1, 1, 1, SuggestedHyperparameters.of(dataset(PICTURES, 300, 64, 64, 3)));
 
-    assertThat(suggested.get(HyperparameterCatalog.MIRROR, ModelType.CNN)).isTrue();
+    assertThat(suggested.get(HyperparameterCatalog.MIRROR, ModelType.CNN)).isFalse();
     assertThat(suggested.get(HyperparameterCatalog.ROTATION, ModelType.CNN)).isPositive();
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.data.picture;
 
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
 import java.io.IOException;
@@ -13,12 +14,17 @@ import java.util.Optional;
 
 /**
  * Chooses the size of the items if the user does not: that of most pictures, if it is small enough
- * to learn from, or else one that a network learns quickly.
+ * to learn from, or else the one that pretrained encoders take.
  */
 final class ItemSizeChoice {
   private static final int SAMPLES = 100;
   private static final int MAX_OWN_SIDE = 256;
-  private static final int USUAL_SIDE = 64;
+  private static final int ENCODER_SIDE = 224;
+  private static final int SMALLEST_SIDE = 64;
+  private static final int SIDE_STEP = 16;
+
+  /** Very many pictures get smaller, so that the dataset has about this size in colour. */
+  private static final double DATASET_BYTES = 1.5e9;
 
   private ItemSizeChoice() {}
 
@@ -35,24 +41,28 @@ final class ItemSizeChoice {
             // Reported when the pictures are read.
           }
         });
-    return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes));
+    return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
   }
 
-  static Size choose(List<Size> sizes) {
+  static Size choose(List<Size> sizes, int pictures) {
+    int fitting = (int) Math.sqrt(DATASET_BYTES / RgbPixels.CHANNELS / pictures);
+    int usual = Math.max(SMALLEST_SIDE, Math.min(ENCODER_SIDE, fitting / SIDE_STEP * SIDE_STEP));
     Map<Size, Integer> counts = new LinkedHashMap<>();
     sizes.forEach(size -> counts.merge(size, 1, Integer::sum));
     Map.Entry<Size, Integer> most =
         counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
     if (2 * most.getValue() > sizes.size()) {
-      return longerSide(most.getKey()) <= MAX_OWN_SIDE ? most.getKey() : reduced(most.getKey());
+      return longerSide(most.getKey()) <= MAX_OWN_SIDE
+          ? most.getKey()
+          : reduced(most.getKey(), usual);
     }
     int[] sides = sizes.stream().mapToInt(ItemSizeChoice::longerSide).sorted().toArray();
-    int side = Math.min(USUAL_SIDE, sides[sides.length / 2]);
+    int side = Math.min(usual, sides[sides.length / 2]);
     return new Size(side, side);
   }
 
-  private static Size reduced(Size size) {
-    double scale = (double) USUAL_SIDE / longerSide(size);
+  private static Size reduced(Size size, int side) {
+    double scale = (double) side / longerSide(size);
     return new Size(
         Math.max(1, (int) Math.round(size.rows() * scale)),
         Math.max(1, (int) Math.round(size.columns() * scale)));

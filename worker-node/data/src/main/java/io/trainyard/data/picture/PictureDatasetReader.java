@@ -31,6 +31,7 @@ public final class PictureDatasetReader {
   private final ItemStaging staging;
   private final PictureStaging pictures;
   private final Path folder;
+  private final int classLevel;
   private final DatasetFaults faults = new DatasetFaults();
   private final List<String> notes = new ArrayList<>();
 
@@ -38,6 +39,7 @@ public final class PictureDatasetReader {
     this.staging = staging;
     this.pictures = new PictureStaging(staging, options);
     this.folder = folder;
+    this.classLevel = options.classLevel();
   }
 
   /**
@@ -73,14 +75,15 @@ public final class PictureDatasetReader {
 
   private void read(DatasetFile file, boolean allTest) throws IOException {
     List<String> knownClasses = staging.classes().sortedNames();
-    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses)) {
-      pictures.chooseSize(archive);
-      notes.addAll(archive.forEach(picture -> read(archive, picture, allTest)));
+    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, classLevel)) {
+      if (!allTest) {
+        pictures.prepareFor(archive).ifPresent(notes::add);
+      }
+      notes.addAll(archive.forEach(picture -> read(picture, allTest)));
     }
   }
 
-  private void read(PictureArchive archive, PictureArchive.Picture picture, boolean allTest)
-      throws IOException {
+  private void read(PictureArchive.Picture picture, boolean allTest) throws IOException {
     try {
       byte[] file = picture.unpack();
       if (!picture.path().hasEnding() && PictureDecoder.isUnknown(file)) {
@@ -89,7 +92,7 @@ public final class PictureDatasetReader {
       pictures.add(
           allTest ? TargetSplit.TEST : picture.place().split(),
           picture.place().className().orElseThrow(),
-          PictureDecoder.decode(file, PictureStaging.FIT, archive.pixelLimit()).pixels());
+          PictureDecoder.decode(file, pictures.preparation(), picture.pixelLimit()).pixels());
     } catch (UnreadablePictureException e) {
       faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(e.getMessage())));
     }

@@ -19,6 +19,8 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Brings pictures to one size, stages them, and finds out how they are prepared. */
@@ -28,6 +30,7 @@ final class PictureStaging {
   private final ItemStaging staging;
   private final PictureOptions options;
   private @Nullable Size size;
+  private @Nullable Integer white;
   private long scaled;
   private boolean coloured;
   private boolean lightOnDark = true;
@@ -38,17 +41,31 @@ final class PictureStaging {
     this.size = options.size();
   }
 
-  /** Chooses a size for the items, unless the user asked for one. */
-  void chooseSize(PictureArchive archive) throws IOException {
+  /**
+   * Chooses the brightness, and a size for the items unless the user asked for one.
+   *
+   * @return a note if the brightness changes
+   */
+  Optional<String> prepareFor(PictureArchive archive) throws IOException {
     if (size == null) {
       size = ItemSizeChoice.choose(archive).orElse(null);
     }
+    OptionalInt bits = BitDepthChoice.usedBits(archive);
+    if (bits.isEmpty()) {
+      return Optional.empty();
+    }
+    white = (1 << bits.getAsInt()) - 1;
+    return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
+  }
+
+  PicturePreparation preparation() {
+    return new PicturePreparation(FIT, white);
   }
 
   void add(TargetSplit split, String className, RgbPixels picture) throws IOException {
     Size own = new Size(picture.rows(), picture.columns());
     if (size == null) {
-      size = ItemSizeChoice.choose(List.of(own));
+      size = ItemSizeChoice.choose(List.of(own), 1);
     }
     scaled += own.equals(size) ? 0 : 1;
     RgbPixels item = PictureScaling.fit(FIT, size, picture);
@@ -89,7 +106,7 @@ final class PictureStaging {
         PicturePreparationFinder.of(
             null, items.itemShape().dimensions(), staging.classes().sortedNames());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
-    return drawings ? derived : new PicturePreparation(FIT);
+    return new PicturePreparation(drawings ? Fit.DRAWING : FIT, white);
   }
 
   private IndexedItems withoutUnusedChannels(IndexedItems items) {

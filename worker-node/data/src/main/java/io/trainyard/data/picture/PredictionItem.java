@@ -39,15 +39,15 @@ public record PredictionItem(byte[] item, PictureUse use) {
     boolean drawing =
         preparation.fit() == PicturePreparation.Fit.DRAWING || (fit == Fit.INK && channels == 1);
     PicturePreparation.Fit used = drawing ? PicturePreparation.Fit.DRAWING : preparation.fit();
-    DecodedPicture picture = decode(file, used);
+    DecodedPicture picture = decode(file, new PicturePreparation(used, preparation.white()));
     return drawing
         ? DrawingItemConverter.prepare(picture, shape, invert, fit)
         : prepare(picture, shape, used, invert == Invert.YES);
   }
 
-  private static DecodedPicture decode(byte[] file, PicturePreparation.Fit fit) {
+  private static DecodedPicture decode(byte[] file, PicturePreparation preparation) {
     try {
-      return PictureDecoder.decode(file, fit, PictureDecoder.HeaderCheck.NONE);
+      return PictureDecoder.decode(file, preparation, PictureDecoder.HeaderCheck.NONE);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
     }

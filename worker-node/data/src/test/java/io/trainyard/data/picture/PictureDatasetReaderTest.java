@@ -186,10 +186,10 @@ class PictureDatasetReaderTest {
     }
 
     try (ParsedDataset dataset = read(mixed, PictureOptions.UNCHANGED)) {
-      assertThat(dataset.training().itemShape().dimensions()).containsExactly(64, 64, 3);
+      assertThat(dataset.training().itemShape().dimensions()).containsExactly(224, 224, 3);
       assertThat(dataset.warnings())
           .containsExactly(
-              "8 of 8 pictures were scaled to 64x64 and keep their proportions (resize changes the"
+              "8 of 8 pictures were scaled to 224x224 and keep their proportions (resize changes the"
                   + " size).");
     }
     try (ParsedDataset dataset = read(nearlyEqual, PictureOptions.UNCHANGED)) {

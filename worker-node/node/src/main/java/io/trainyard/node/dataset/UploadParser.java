@@ -76,16 +76,10 @@ final class UploadParser {
     return PictureDatasetReader.read(
         toUploadFile(pictures.archive()),
         toOptionalFile(pictures.test()),
-        new PictureOptions(size(options), options.grey()),
+        PictureOptions.of(options),
         folder,
         limits,
         holdOut);
-  }
-
-  private static PictureOptions.@Nullable Size size(UploadOptions options) {
-    Integer rows = options.rows();
-    Integer columns = options.columns();
-    return rows == null || columns == null ? null : new PictureOptions.Size(rows, columns);
   }
 
   private static DatasetFile toUploadFile(UploadedFile file) {

@@ -1,6 +1,7 @@
 package io.trainyard.data.picture.file;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.error.TrainyardException;
 import java.awt.image.BufferedImage;
@@ -40,15 +41,16 @@ public final class PictureDecoder {
   /**
    * Decodes a file.
    *
-   * @param fit how the picture will be fitted, which decides on orientation and background
+   * @param preparation decides on orientation, background and brightness
    * @throws UnreadablePictureException if it is not a supported picture
    */
-  public static DecodedPicture decode(byte[] file, Fit fit, HeaderCheck headerCheck)
+  public static DecodedPicture decode(
+      byte[] file, PicturePreparation preparation, HeaderCheck headerCheck)
       throws UnreadablePictureException {
     PictureFormat format = format(file);
     try {
       PictureLimits.checkStructure(format, file);
-      return decode(format, file, fit, headerCheck);
+      return decode(format, file, preparation, headerCheck);
     } catch (UnreadablePictureException | TrainyardException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -87,7 +89,7 @@ public final class PictureDecoder {
   }
 
   private static DecodedPicture decode(
-      PictureFormat format, byte[] file, Fit fit, HeaderCheck headerCheck)
+      PictureFormat format, byte[] file, PicturePreparation preparation, HeaderCheck headerCheck)
       throws IOException, UnreadablePictureException {
     ImageReader reader = format.reader();
     JpegDamage damage = new JpegDamage();
@@ -97,9 +99,10 @@ public final class PictureDecoder {
       Header header = new Header(reader.getHeight(0), reader.getWidth(0));
       PictureLimits.checkSize(format, file, header.columns(), header.rows());
       headerCheck.check(header);
-      RgbPixels pixels = RgbPixels.of(read(reader, header, fit), fit == Fit.DRAWING);
+      BufferedImage image = read(reader, header, preparation.fit());
       damage.check();
-      return upright(pixels, header, fit == Fit.STRETCH ? 1 : ExifOrientation.of(format, file));
+      boolean turns = preparation.fit() != Fit.STRETCH;
+      return convert(image, header, preparation, turns ? ExifOrientation.of(format, file) : 1);
     } finally {
       reader.dispose();
     }
@@ -130,11 +133,20 @@ public final class PictureDecoder {
     return reader.read(0, param);
   }
 
-  private static DecodedPicture upright(RgbPixels pixels, Header header, int orientation) {
+  private static DecodedPicture convert(
+      BufferedImage image, Header header, PicturePreparation preparation, int orientation)
+      throws UnreadablePictureException {
+    int brightest = DeepSamples.brightest(image);
+    Integer white = preparation.white();
+    if (white != null) {
+      DeepSamples.spread(image, white);
+    }
+    RgbPixels pixels = RgbPixels.of(image, preparation.fit() == Fit.DRAWING);
     boolean sideways = ExifOrientation.isSideways(orientation);
     return new DecodedPicture(
         ExifOrientation.upright(pixels, orientation),
         sideways ? header.rows() : header.columns(),
-        sideways ? header.columns() : header.rows());
+        sideways ? header.columns() : header.rows(),
+        brightest);
   }
 }

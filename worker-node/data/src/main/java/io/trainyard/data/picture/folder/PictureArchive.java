@@ -55,6 +55,11 @@ public final class PictureArchive implements AutoCloseable {
       return place;
     }
 
+    /** Rejects the archive if all its pictures together have far too many pixels. */
+    public HeaderCheck pixelLimit() {
+      return limit;
+    }
+
     /** Returns the file; throws an exception if it is damaged or too large. */
     public byte[] unpack() throws IOException, UnreadablePictureException {
       try (InputStream in = zip.open(entry)) {
@@ -70,23 +75,21 @@ public final class PictureArchive implements AutoCloseable {
    *
    * @param folder for tables that are unpacked meanwhile
    * @param knownClasses the classes of the training pictures, if these are the test pictures
+   * @param classLevel 1 for the outermost folders that can be classes, 2 for those in them
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if it is no zip archive,
    *     or if nothing tells the classes
    */
-  public static PictureArchive open(DatasetFile file, Path folder, Collection<String> knownClasses)
+  public static PictureArchive open(
+      DatasetFile file, Path folder, Collection<String> knownClasses, int classLevel)
       throws IOException {
     UntrustedZipFile zip = UntrustedZipFile.open(file);
     try {
-      return new PictureArchive(zip, PlaceDetection.find(zip, folder, knownClasses));
+      return new PictureArchive(
+          zip, PlaceDetection.find(zip, folder, new PictureLayout(knownClasses, classLevel)));
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;
     }
-  }
-
-  /** Rejects the archive if all its pictures together have far too many pixels. */
-  public HeaderCheck pixelLimit() {
-    return sizeLimit;
   }
 
   /**
@@ -113,6 +116,7 @@ public final class PictureArchive implements AutoCloseable {
           }
         });
     List<String> notes = new ArrayList<>();
+    zip.note().ifPresent(notes::add);
     places.note().ifPresent(notes::add);
     Stream.of(withoutClass, others)
         .filter(files -> files.count() > 0)
@@ -121,11 +125,16 @@ public final class PictureArchive implements AutoCloseable {
     return notes;
   }
 
+  /** The number of files that have the name of a picture. */
+  public int pictures() throws IOException {
+    int[] pictures = {0};
+    zip.forEach((path, entry) -> pictures[0] += path.isPicture() ? 1 : 0);
+    return pictures[0];
+  }
+
   /** Visits some pictures from all parts of the archive. */
   public void forSome(int count, Visitor visitor) throws IOException {
-    long[] pictures = {0};
-    zip.forEach((path, entry) -> pictures[0] += path.isPicture() ? 1 : 0);
-    long step = Math.max(1, pictures[0] / count);
+    long step = Math.max(1, pictures() / count);
     UnpackedSizeLimit ownLimit = newSizeLimit();
     long[] at = {0};
     zip.forEach(

@@ -1,6 +1,7 @@
 package io.trainyard.data.picture.folder;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
@@ -24,12 +25,22 @@ final class PictureLayout {
   private final FolderNode root = new FolderNode("");
   private final Set<String> knownClasses;
   private int folders;
+  private final int classLevel;
   private boolean hasClasses;
+  private Optional<String> deeperFolder = Optional.empty();
 
   /**
    * @param knownClasses the classes of the training pictures, if these are the test pictures
    */
   PictureLayout(Collection<String> knownClasses) {
+    this(knownClasses, 1);
+  }
+
+  /**
+   * @param classLevel 1 for the outermost folders that can be classes, 2 for those in them
+   */
+  PictureLayout(Collection<String> knownClasses, int classLevel) {
+    this.classLevel = classLevel;
     this.knownClasses = new HashSet<>(knownClasses);
   }
 
@@ -119,7 +130,24 @@ final class PictureLayout {
     hasClasses |= !classes.isEmpty();
     if (!classes.isEmpty() && classes.stream().allMatch(PictureLayout::hasSplits)) {
       classes.forEach(PictureLayout::markSplits);
+    } else {
+      classes.forEach(folder -> markDeeperClasses(folder, 1));
     }
+  }
+
+  private void markDeeperClasses(FolderNode folder, int level) {
+    folder.setClass();
+    if (level < classLevel) {
+      folder.folders().forEach(inner -> markDeeperClasses(inner, level + 1));
+    } else if (deeperFolder.isEmpty() && folder.folders().size() > 1) {
+      deeperFolder = Optional.of(folder.name() + "/" + folder.folders().iterator().next().name());
+    }
+  }
+
+  /** Says that a class has several folders, which the user may have meant as the classes. */
+  Optional<String> note() {
+    return deeperFolder.map(
+        path -> ImportNote.DEEPER_FOLDERS.sentence(Words.printable(path), classLevel + 1));
   }
 
   /** Whether a class has folders for its splits, such as cat/train and cat/test. */

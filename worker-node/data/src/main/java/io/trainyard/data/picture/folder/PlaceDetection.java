@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,20 +29,20 @@ final class PlaceDetection {
   private final FileNameClasses fileNames = new FileNameClasses();
   private final List<ZipEntry> tables = new ArrayList<>();
 
-  private PlaceDetection(UntrustedZipFile zip, Collection<String> knownClasses) {
+  private PlaceDetection(UntrustedZipFile zip, PictureLayout layout) {
     this.zip = zip;
-    this.layout = new PictureLayout(knownClasses);
+    this.layout = layout;
   }
 
   /**
    * Reads the names of all files and, if they do not tell the classes, the tables.
    *
    * @param folder for tables that are unpacked meanwhile
-   * @param knownClasses the classes of the training pictures, if these are the test pictures
+   * @param layout still empty
    */
-  static PicturePlaces find(UntrustedZipFile zip, Path folder, Collection<String> knownClasses)
+  static PicturePlaces find(UntrustedZipFile zip, Path folder, PictureLayout layout)
       throws IOException {
-    PlaceDetection detection = new PlaceDetection(zip, knownClasses);
+    PlaceDetection detection = new PlaceDetection(zip, layout);
     detection.readLayout();
     detection.readNames();
     return detection.places(folder);
@@ -108,7 +107,7 @@ final class PlaceDetection {
 
   private PicturePlaces places(Path folder) throws IOException {
     if (namesWithoutClass.isEmpty()) {
-      return new PicturePlaces(layout, ClassSource.NONE, Optional.empty());
+      return new PicturePlaces(layout, ClassSource.NONE, layout.note());
     }
     for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
       Optional<LabelTable> table = readTable(entry, folder);
@@ -118,7 +117,7 @@ final class PlaceDetection {
       }
     }
     if (layout.hasClasses()) {
-      return new PicturePlaces(layout, ClassSource.NONE, Optional.empty());
+      return new PicturePlaces(layout, ClassSource.NONE, layout.note());
     }
     if (fileNames.areClasses()) {
       String note = ImportNote.CLASSES_FROM_NAMES.sentence();

@@ -1,5 +1,9 @@
 package io.trainyard.data.picture.folder;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ZipDirectorySize;
@@ -27,15 +31,17 @@ final class UntrustedZipFile implements AutoCloseable {
 
   private final DatasetFile file;
   private final ZipFile zip;
+  private final Charset names;
 
-  private UntrustedZipFile(DatasetFile file, ZipFile zip) {
+  private UntrustedZipFile(DatasetFile file, ZipFile zip, Charset names) {
+    this.names = names;
     this.file = file;
     this.zip = zip;
   }
 
   static UntrustedZipFile open(DatasetFile file) throws IOException {
     checkDirectory(file);
-    UntrustedZipFile archive = new UntrustedZipFile(file, openZip(file));
+    UntrustedZipFile archive = openZip(file);
     if (archive.zip.size() > MAX_ENTRIES) {
       archive.close();
       throw tooMany(file);
@@ -43,12 +49,25 @@ final class UntrustedZipFile implements AutoCloseable {
     return archive;
   }
 
-  private static ZipFile openZip(DatasetFile file) throws IOException {
+  private static UntrustedZipFile openZip(DatasetFile file) throws IOException {
     try {
-      return new ZipFile(file.path().toFile());
+      return new UntrustedZipFile(file, new ZipFile(file.path().toFile()), UTF_8);
     } catch (ZipException | IllegalArgumentException e) {
-      // Windows Explorer writes names in this code page, which are no valid UTF-8.
-      return openZip(file, Charset.forName("IBM850"));
+      // Windows Explorer writes names in the code page of its language.
+      return openWithCodePage(file);
+    }
+  }
+
+  private static UntrustedZipFile openWithCodePage(DatasetFile file) throws IOException {
+    Charset names;
+    try (ZipFile undecoded = openZip(file, ISO_8859_1)) {
+      names = ZipNameCharset.of(undecoded);
+    }
+    try {
+      return new UntrustedZipFile(file, new ZipFile(file.path().toFile(), names), names);
+    } catch (ZipException | IllegalArgumentException e) {
+      names = ZipNameCharset.FALLBACK;
+      return new UntrustedZipFile(file, openZip(file, names), names);
     }
   }
 
@@ -82,6 +101,13 @@ final class UntrustedZipFile implements AutoCloseable {
   /** Returns the unpacked bytes of a file. */
   InputStream open(ZipEntry entry) throws IOException {
     return zip.getInputStream(entry);
+  }
+
+  /** Says so if the code page of the names is a guess. */
+  Optional<String> note() {
+    return names.equals(UTF_8)
+        ? Optional.empty()
+        : Optional.of(ImportNote.NAMES_ENCODING.sentence(file.name(), names.name()));
   }
 
   DatasetFile file() {

@@ -4,17 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the code page of a text that is not proper UTF-8: the one in which the text reads like a
  * language, so that its letters carry the least information.
  */
-final class CodePages {
+public final class CodePages {
   private static final int SAMPLE_BYTES = 1 << 15;
 
   /** For each letter of ASCII, which a character of two bytes can contain. */
@@ -34,6 +36,24 @@ final class CodePages {
           "(?<![\\x80-\\xFF])(?:(?:°[CF]?|(?<=m)[²³]|[\\x80£±¼½¾]|(?<=\\d)\\xA0(?=\\d))"
               + "(?![a-z\\x80-\\xFF])|µ(?=[a-z]))");
 
+  /** Windows writes the names in zip files in the code page that DOS had for its language. */
+  private static final Map<String, String> OF_DOS =
+      Map.of(
+          "Windows-1250",
+          "IBM852",
+          "Windows-1251",
+          "IBM866",
+          "Windows-1252",
+          "IBM850",
+          "Windows-1253",
+          "x-IBM737",
+          "Windows-1254",
+          "IBM857",
+          "Windows-1255",
+          "IBM862",
+          "Windows-1257",
+          "IBM775");
+
   private final byte[] sample;
   private final Map<String, String> texts = new HashMap<>();
 
@@ -52,17 +72,31 @@ final class CodePages {
       in.skipNBytes(Math.max(0, firstLetter - 1));
       String bytes = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
       String words = UNITS.matcher(bytes).replaceAll("");
-      return new CodePages(words.getBytes(StandardCharsets.ISO_8859_1)).find();
+      return new CodePages(words.getBytes(StandardCharsets.ISO_8859_1)).find(CodePages::ofTexts);
     }
   }
 
-  private String find() {
+  /** Returns the name of the code page of the names in a zip file, which are not UTF-8. */
+  public static String ofFileNames(byte[] names) {
+    return new CodePages(Arrays.copyOf(names, Math.min(names.length, SAMPLE_BYTES)))
+        .find(CodePages::ofZipFiles);
+  }
+
+  private static List<String> ofTexts(Alphabet alphabet) {
+    return Stream.concat(alphabet.codePages().stream(), Stream.of("UTF-8")).toList();
+  }
+
+  private static List<String> ofZipFiles(Alphabet alphabet) {
+    String usual = alphabet.codePages().get(0);
+    return List.of(OF_DOS.getOrDefault(usual, usual), usual);
+  }
+
+  private String find(Function<Alphabet, List<String>> candidates) {
     String best = "";
     double fewest = Double.POSITIVE_INFINITY;
     double unlikelyLanguage = 0;
     for (Alphabet alphabet : Alphabet.values()) {
-      List<String> pages = new ArrayList<>(alphabet.codePages());
-      pages.add("UTF-8");
+      List<String> pages = candidates.apply(alphabet);
       for (String page : pages) {
         double unlikelyPage = page.equals("UTF-8") ? 0 : pages.indexOf(page) * CODE_PAGE_BITS;
         double bits = bits(text(page), alphabet) + unlikelyPage + unlikelyLanguage;

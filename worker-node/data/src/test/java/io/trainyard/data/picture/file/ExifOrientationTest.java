@@ -3,6 +3,7 @@ package io.trainyard.data.picture.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.picture.PictureArchiveBuilder;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
@@ -40,7 +41,8 @@ class ExifOrientationTest {
     for (int i = 0; i < 1_000; i++) {
       byte[] file = withExif(format, damagedExif(random));
 
-      RgbPixels pixels = PictureDecoder.decode(file, Fit.PAD, HeaderCheck.NONE).pixels();
+      RgbPixels pixels =
+          PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE).pixels();
 
       assertThat(pixels.rows() * pixels.columns()).as("case %d", i).isEqualTo(6);
       assertThat(allocatedFor(format, file)).as("case %d", i).isLessThan(1 << 20);

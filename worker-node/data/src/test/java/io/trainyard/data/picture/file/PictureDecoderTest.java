@@ -3,6 +3,7 @@ package io.trainyard.data.picture.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.picture.PictureArchiveBuilder;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
@@ -128,7 +129,8 @@ class PictureDecoderTest {
     byte[] jpeg = PictureArchiveBuilder.withOrientation(encoded(image, "jpeg"), orientation);
 
     DecodedPicture turned = decode(jpeg);
-    DecodedPicture stored = PictureDecoder.decode(jpeg, Fit.STRETCH, HeaderCheck.NONE);
+    DecodedPicture stored =
+        PictureDecoder.decode(jpeg, new PicturePreparation(Fit.STRETCH), HeaderCheck.NONE);
 
     assertThat(colours(turned.pixels())).isEqualTo(expected);
     assertThat(turned.width()).isEqualTo(turned.pixels().columns());
@@ -152,7 +154,7 @@ class PictureDecoderTest {
   }
 
   private static DecodedPicture decode(byte[] file) throws UnreadablePictureException {
-    return PictureDecoder.decode(file, Fit.DRAWING, HeaderCheck.NONE);
+    return PictureDecoder.decode(file, new PicturePreparation(Fit.DRAWING), HeaderCheck.NONE);
   }
 
   private static ChannelPixels grey(DecodedPicture picture) {

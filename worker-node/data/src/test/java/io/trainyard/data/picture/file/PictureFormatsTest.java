@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.picture.PictureArchiveBuilder;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
@@ -65,7 +66,8 @@ class PictureFormatsTest {
   }
 
   private static void assertQuarters(byte[] file, int[][] colours) throws Exception {
-    RgbPixels pixels = PictureDecoder.decode(file, Fit.PAD, HeaderCheck.NONE).pixels();
+    RgbPixels pixels =
+        PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE).pixels();
 
     assertThat(pixels.columns()).isEqualTo(16);
     assertThat(pixels.rows()).isEqualTo(12);
@@ -92,7 +94,10 @@ class PictureFormatsTest {
     }
     // Some cameras omit the end marker, which takes two bytes.
     assertThat(
-            PictureDecoder.decode(Arrays.copyOf(jpeg, jpeg.length - 2), Fit.PAD, HeaderCheck.NONE)
+            PictureDecoder.decode(
+                    Arrays.copyOf(jpeg, jpeg.length - 2),
+                    new PicturePreparation(Fit.PAD),
+                    HeaderCheck.NONE)
                 .width())
         .isEqualTo(64);
   }
@@ -116,7 +121,8 @@ class PictureFormatsTest {
   }
 
   private static void assertRejected(byte[] file, String words) {
-    assertThatThrownBy(() -> PictureDecoder.decode(file, Fit.PAD, HeaderCheck.NONE))
+    assertThatThrownBy(
+            () -> PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE))
         .isInstanceOf(UnreadablePictureException.class)
         .hasMessage(words);
   }

@@ -1,0 +1,50 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.PictureArchive;
+import java.io.IOException;
+import java.util.OptionalInt;
+
+/** Finds out how many of their 16 bits the pictures of a dataset use. */
+final class BitDepthChoice {
+  /** Few, because they are decoded twice. */
+  private static final int SAMPLES = 5;
+
+  private static final int FEWEST_BITS = 8;
+  private static final int ALL_BITS = 16;
+
+  private BitDepthChoice() {}
+
+  /** Empty if the pictures do not have 16 bits, or use all of them. */
+  static OptionalInt usedBits(PictureArchive archive) throws IOException {
+    int sampled = brightest(archive, SAMPLES);
+    if (sampled == 0 || bits(sampled) == ALL_BITS) {
+      return OptionalInt.empty();
+    }
+    int bits = bits(brightest(archive, Integer.MAX_VALUE));
+    return bits == ALL_BITS ? OptionalInt.empty() : OptionalInt.of(bits);
+  }
+
+  private static int bits(int brightest) {
+    return Math.max(FEWEST_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(brightest));
+  }
+
+  private static int brightest(PictureArchive archive, int pictures) throws IOException {
+    PicturePreparation plain = new PicturePreparation(PictureStaging.FIT);
+    int[] brightest = {0};
+    archive.forSome(
+        pictures,
+        picture -> {
+          try {
+            int own =
+                PictureDecoder.decode(picture.unpack(), plain, picture.pixelLimit()).brightest();
+            brightest[0] = Math.max(brightest[0], own);
+          } catch (UnreadablePictureException e) {
+            // Reported when the pictures are read.
+          }
+        });
+    return brightest[0];
+  }
+}
