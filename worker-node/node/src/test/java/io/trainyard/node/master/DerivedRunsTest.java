@@ -3,6 +3,8 @@ package io.trainyard.node.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -30,6 +32,7 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.search.SearchScenario;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,7 +263,13 @@ class DerivedRunsTest {
     Run child = submissions.continueRun("a", new ContinueRequest(1), "k");
     List<String> deleted = new ArrayList<>();
     ModelService models =
-        new ModelService(journal, new DeleteRecorder(deleted), (model, out) -> {});
+        new ModelService(
+            journal,
+            new DeleteRecorder(deleted),
+            new StoredModelOnnxWriter(
+                new DeleteRecorder(deleted),
+                model -> new PicturePreparation(Fit.PAD),
+                file -> Path.of(file.name())));
 
     assertThatThrownBy(() -> models.remove("m"))
         .isInstanceOfSatisfying(
