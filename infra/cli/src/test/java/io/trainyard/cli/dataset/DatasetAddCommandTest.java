@@ -317,6 +317,18 @@ class DatasetAddCommandTest {
   }
 
   @Test
+  void sendsColumnsOfTextInAFieldOfTheirOwn() throws IOException {
+    Path table = Files.writeString(folder.resolve("reviews.csv"), "a,b");
+    answers(good());
+
+    assertThat(cluster.run("dataset", "add", "" + table, "--column", "a=b=text")).isZero();
+
+    assertThat(bodies.get(0))
+        .contains("name=\"textColumns\"\r\n\r\n[\"a=b\"]")
+        .doesNotContain("columnUses");
+  }
+
+  @Test
   void uploadsAFolderOfPicturesAsAZipFile() throws IOException {
     Path cats = Files.createDirectories(folder.resolve("animals/cat"));
     Files.write(cats.resolve("1.png"), new byte[] {42});
@@ -369,7 +381,7 @@ class DatasetAddCommandTest {
       {"dataset", "add", "" + table, "--resize", "28"},
       {"dataset", "add", "" + table, "--test-share", "2"},
       {"dataset", "add", "" + table, "--column", "age"},
-      {"dataset", "add", "" + table, "--column", "age=text"},
+      {"dataset", "add", "" + table, "--column", "age=prose"},
       {"dataset", "add", "" + table, "--column", "age=class", "--label", "sex"},
       {"dataset", "add", "" + table, "--decimal", "dot"},
       {"dataset", "add", "" + table, "--train-images", "" + table},

@@ -9,8 +9,11 @@ import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.PredictionList;
@@ -35,6 +38,7 @@ class PredictCommandTest {
   private final CommandTestCluster cluster = new CommandTestCluster();
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
   private int rows = 2;
+  private byte[] inputs = Golden.answer(Route.MODEL_INPUTS).orElseThrow();
 
   @BeforeEach
   void models() throws IOException {
@@ -53,7 +57,7 @@ class PredictCommandTest {
     String target = exchange.getRequestURI().toString().replaceFirst(".*/", "");
     asked.add(target);
     if (target.equals("inputs")) {
-      send(exchange, Golden.answer(Route.MODEL_INPUTS).orElseThrow());
+      send(exchange, inputs);
     } else if (target.equals("predict")) {
       asked.add(body);
       send(exchange, Golden.answer(Route.MODEL_PREDICT).orElseThrow());
@@ -144,6 +148,44 @@ class PredictCommandTest {
     assertThat(cluster.lines())
         .contains(
             MODEL_LINE, first + "  cat 75.00 %  3.0 ms", item + "  7 99.31 %, 1 0.52 %  3.4 ms");
+  }
+
+  private void useModelOfOneText() {
+    TextColumn review = new TextColumn("review", "Fine.", true, 256, 40);
+    TablePreparation table =
+        new TablePreparation(
+            List.of(), List.of("review", "stars"), true, "stars", ",", List.of(review));
+    inputs = Json.bytes(new ModelInputs("r", List.of("1", "5"), List.of(1), table));
+  }
+
+  @Test
+  void textOfTheCommandLineIsSentAsARowAndShownOnOneLine() {
+    useModelOfOneText();
+
+    assertThat(cluster.run("predict", "last", "--text", "Too\nlate\u001B")).isZero();
+
+    assertThat(asked).contains("{\"row\":{\"review\":\"Too\\nlate\\u001B\"}}");
+    assertThat(cluster.lines()).anyMatch(line -> line.startsWith("\"Too late?\"  7 99.31 %"));
+  }
+
+  @Test
+  void textNeedsAModelOfTexts() {
+    assertThat(cluster.run("predict", "last", "--text", "Too late")).isEqualTo(2);
+
+    assertThat(asked).containsExactly("inputs");
+  }
+
+  @Test
+  void txtFilesAreTextsForAModelOfOneTextUnlessTheyAreTables() throws IOException {
+    useModelOfOneText();
+    String one = file("mails/a/one.txt", "Well, it came\ntoo late");
+    String table = file("new.txt", "id,review\n1,Fine\n");
+
+    assertThat(cluster.run("predict", "last", folder.resolve("mails").toString(), table)).isZero();
+
+    assertThat(cluster.lines())
+        .contains(one + "  cat 75.00 %  3.0 ms")
+        .anyMatch(line -> line.contains("PREDICTION"));
   }
 
   @Test

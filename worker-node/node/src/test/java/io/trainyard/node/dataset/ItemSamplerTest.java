@@ -2,14 +2,21 @@ package io.trainyard.node.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +41,37 @@ class ItemSamplerTest {
             new OneNumber(feature.standardised(value)), List.of("a"), List.of(feature));
 
     assertThat(samples).containsExactly(ItemSample.row("a", List.of(shown)));
+  }
+
+  @Test
+  void aStoredRowShowsItsTextAndItsLength() throws IOException {
+    TablePreparation table =
+        new TablePreparation(
+            List.of(),
+            List.of("review", "c"),
+            true,
+            "c",
+            ",",
+            List.of(new TextColumn("review", "", false, 16, 4)));
+    DatasetSplit none = new DatasetSplit(0, List.of());
+    DatasetManifest manifest =
+        new DatasetManifest(
+            DatasetManifest.TABULAR_CLASSIFICATION,
+            List.of(1),
+            1,
+            List.of("a"),
+            false,
+            NumberFormat.FLOAT,
+            table.features(),
+            none,
+            none,
+            none,
+            table);
+    ByteBuffer raw = ByteBuffer.allocate(22).putShort((short) 0).putFloat(0.5f);
+    TextSlots.of(table).write(List.of("Zu spät"), raw);
+
+    assertThat(ItemSampler.pick(CachedChunkSource.codecOf(manifest).unpack(raw.array()), manifest))
+        .containsExactly(new ItemSample("a", null, List.of("7"), Map.of("review", "Zu spät")));
   }
 
   /** A dataset with a single item. */

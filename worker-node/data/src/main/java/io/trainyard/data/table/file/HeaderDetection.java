@@ -61,7 +61,9 @@ final class HeaderDetection {
 
   /** A sentence above others may be the first of them, or the question of a survey. */
   private static boolean isAmongSentences(String cell, int column, List<List<String>> others) {
-    return Wording.of(cell) != Wording.NAME
+    return !others.isEmpty()
+        && others.get(0).size() > 1
+        && Wording.of(cell) != Wording.NAME
         && 3
                 * others.stream()
                     .filter(row -> Wording.of(row.get(column)) == Wording.SENTENCE)
