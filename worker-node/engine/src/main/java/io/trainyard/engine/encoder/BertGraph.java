@@ -48,9 +48,9 @@ final class BertGraph {
       state = block("encoder.layer." + layer, new Tokens(state, inHeads), bias);
     }
     String texts = layers.apply("Reshape", state, layers.concat(0, shape, graph.integers(width)));
-    String kept = layers.apply("Mul", texts, layers.reshape(present, 0, -1, 1));
-    return graph.add(
-        "ReduceSum", List.of(kept, graph.integers(1)), OnnxAttribute.of("keepdims", 0));
+    // Not ReduceSum, whose order of additions depends on the number of texts.
+    return layers.reshape(
+        layers.apply("MatMul", layers.reshape(present, 0, 1, -1), texts), -1, width);
   }
 
   private String firstState(String ids, String shape) {

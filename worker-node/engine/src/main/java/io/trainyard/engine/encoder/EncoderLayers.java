@@ -90,7 +90,6 @@ final class EncoderLayers {
 
   /** Gives each row this length; a row of zeros stays. */
   String withLength(String rows, double length) {
-    String own = apply("ReduceL2", rows, graph.integers(1));
-    return apply("Mul", apply("Div", rows, apply("Max", own, number(1e-12))), number(length));
+    return apply("Mul", apply("LpNormalization", rows), number(length));
   }
 }

@@ -65,7 +65,7 @@ final class ModelReadme {
     }
     if (provenance.preparation() instanceof PicturePreparation picture
         && picture.fit() == PicturePreparation.Fit.PAD) {
-      return PictureModelReadme.of(provenance);
+      return PictureModelReadme.of(provenance, picture);
     }
     NetworkLayout layout = provenance.layout();
     ItemShape item = layout.itemShape();

@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.data.item.ItemShape;
 
 /** The README of a model whose training pictures kept their proportions. */
@@ -15,12 +16,13 @@ final class PictureModelReadme {
 
   private PictureModelReadme() {}
 
-  static String of(ModelProvenance provenance) {
+  static String of(ModelProvenance provenance, PicturePreparation preparation) {
     NetworkLayout layout = provenance.layout();
     ItemShape item = layout.itemShape();
     String program = ReadmeText.code("classify-pictures.java.txt");
     String code =
-        PictureProgram.complete(program.replace("{order}", ModelReadme.reorderCode(layout)), item);
+        PictureProgram.complete(
+            program.replace("{order}", ModelReadme.reorderCode(layout)), item, preparation);
     return ReadmeText.start(provenance)
         + ITEM.formatted(
             item, item.pictureChannels() == 1 ? "in grey" : "each with its red, green and blue")

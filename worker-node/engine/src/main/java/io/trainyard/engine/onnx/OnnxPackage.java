@@ -88,7 +88,7 @@ public final class OnnxPackage {
           : WideTableExamplePrograms.of(table);
     }
     return shape.pictureChannels() > 0
-        ? PictureExamplePrograms.of(shape, ((PicturePreparation) preparation).fit())
+        ? PictureExamplePrograms.of(shape, (PicturePreparation) preparation)
         : ByteItemExamplePrograms.of(shape);
   }
 

@@ -175,15 +175,23 @@ final class OnnxReadme {
     if (shape.pictureChannels() == 0) {
       return "An item has " + shape + " numbers from 0 to 255, row by row.";
     }
-    return ("A picture has %d rows from top to bottom, each with %d pixels of %s from 0 to 255. %s"
-            + " The libraries for Python and JavaScript scale pictures in a slightly different"
-            + " way, so the probability can differ by a few percent from that of `trainyard"
-            + " predict`.")
+    return "A picture has %d rows from top to bottom, each with %d pixels of %s from 0 to 255. %s%s"
         .formatted(
             shape.length(0),
             shape.length(1),
             shape.pictureChannels() == 1 ? "brightness" : "red, green and blue",
-            fit((PicturePreparation) preparation));
+            fit((PicturePreparation) preparation),
+            limits((PicturePreparation) preparation));
+  }
+
+  private static String limits(PicturePreparation preparation) {
+    if (preparation.fit() != Fit.PAD) {
+      return " The libraries for Python and JavaScript scale pictures in a slightly different way, so the probability can differ by a few percent from that of `trainyard predict`.";
+    }
+    return preparation.white() == null
+        ? ""
+        : " In pictures with 16 bits, %s is white. The program in JavaScript cannot apply that, and the one in Python only to grey pictures; convert the others to 8 bits first."
+            .formatted(preparation.white());
   }
 
   private static String fit(PicturePreparation preparation) {

@@ -1,9 +1,11 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.item.ItemShape;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Writes the example programs for models of pictures. */
@@ -28,7 +30,7 @@ final class PictureExamplePrograms {
   private static final String PYTHON_ON_WHITE =
       """
       if picture.mode.startswith("I"):  # 16 bits
-          picture = Image.fromarray((np.asarray(picture) // 256).astype(np.uint8))
+          picture = Image.fromarray(np.minimum(255, np.asarray(picture) / WHITE * 255 + 0.5).astype(np.uint8))
       if "A" in picture.getbands() or "transparency" in picture.info:
           picture = picture.convert("RGBA")
           picture = Image.alpha_composite(Image.new("RGBA", picture.size, "white"), picture)
@@ -52,11 +54,19 @@ final class PictureExamplePrograms {
           + """
       scale = min(COLUMNS / picture.width, ROWS / picture.height)
       width, height = max(1, int(picture.width * scale + 0.5)), max(1, int(picture.height * scale + 0.5))
-      scaled = picture.resize((width, height), Image.HAMMING if scale < 1 else Image.BILINEAR)
-      pixels = np.asarray(scaled)
-      border = np.median(np.concatenate([pixels[0], pixels[-1], pixels[:, 0], pixels[:, -1]]), axis=0)
-      picture = Image.new("RGB", (COLUMNS, ROWS), tuple(border.astype(int)))
-      picture.paste(scaled, ((COLUMNS - width) // 2, (ROWS - height) // 2))""";
+
+      def shares(old, new):  # of the old pixels in each new one
+          step = old / new
+          start, at = np.arange(new)[:, None] * step, np.arange(old)
+          if step <= 1:
+              return np.maximum(0, 1 - abs(np.clip(start + step / 2 - 0.5, 0, old - 1) - at))
+          return (np.clip(start + step - at, 0, 1) - np.clip(start - at, 0, 1)) / step
+
+      down, across = shares(picture.height, height), shares(picture.width, width).T
+      pixels = np.dstack([down @ np.asarray(band) @ across + 0.5 for band in picture.split()]).astype(np.uint8)
+      border = np.sort(np.concatenate([pixels[0], pixels[-1], pixels[:, 0], pixels[:, -1]]), axis=0)
+      picture = Image.new("RGB", (COLUMNS, ROWS), tuple(border[len(border) // 2].tolist()))
+      picture.paste(Image.fromarray(pixels), ((COLUMNS - width) // 2, (ROWS - height) // 2))""";
 
   /** The same steps as in DrawingNormalizer. */
   private static final String PYTHON_DRAWN =
@@ -106,8 +116,26 @@ final class PictureExamplePrograms {
 
   private static final String JAVA_SCRIPT_PADDED =
       """
-      const { data, info: { width, height } } = await sharp(process.argv[2]).rotate().flatten({ background: "white" })
-          .resize(COLUMNS, ROWS, { fit: "inside", kernel: "linear" }).raw().toBuffer({ resolveWithObject: true });
+      const old = await sharp(process.argv[2], { ignoreIcc: true }).rotate().flatten({ background: "white" })
+          .raw().toBuffer({ resolveWithObject: true });
+      const scale = Math.min(COLUMNS / old.info.width, ROWS / old.info.height);
+      const [width, height] = [old.info.width, old.info.height].map((side) => Math.max(1, Math.round(side * scale)));
+      const shares = (from, to) => Array.from({ length: to }, (_, index) => { // of the old pixels in each new one
+        const step = from / to, size = Math.max(1, step);
+        const start = Math.max(0, Math.min(from - size, (index + 0.5) * step - size / 2)), parts = [];
+        for (let at = Math.floor(start); at < Math.min(from, start + size); at++) {
+          parts.push([at, (Math.min(start + size, at + 1) - Math.max(start, at)) / size]);
+        }
+        return parts;
+      });
+      const [across, down] = [shares(old.info.width, width), shares(old.info.height, height)];
+      const data = Uint8Array.from({ length: 3 * width * height }, (_, i) => {
+        let sum = 0.5;
+        for (const [y, high] of down[Math.floor(i / 3 / width)]) {
+          for (const [x, wide] of across[Math.floor(i / 3) % width]) sum += high * wide * old.data[3 * (y * old.info.width + x) + i % 3];
+        }
+        return sum;
+      });
       const border = []; // the rest gets the median colour of these pixels
       for (let x = 0; x < width; x++) border.push(x, (height - 1) * width + x);
       for (let y = 0; y < height; y++) border.push(y * width, (y + 1) * width - 1);
@@ -155,8 +183,10 @@ final class PictureExamplePrograms {
 
   private PictureExamplePrograms() {}
 
-  static ExamplePrograms of(ItemShape shape, Fit fit) {
+  static ExamplePrograms of(ItemShape shape, PicturePreparation preparation) {
+    Fit fit = preparation.fit();
     Map<String, String> values = values(shape);
+    values.put("WHITE", String.valueOf(Objects.requireNonNullElse(preparation.white(), 0xFFFF)));
     boolean grey = shape.pictureChannels() == 1;
     return new ExamplePrograms(
         ExamplePrograms.fill(PYTHON.replace("READ", python(fit)), values),
@@ -164,7 +194,7 @@ final class PictureExamplePrograms {
             JAVA_SCRIPT.replace(
                 "READ", javaScript(fit) + (grey && fit != Fit.DRAWING ? JAVA_SCRIPT_GREY : "")),
             values),
-        PictureJavaProgram.of(shape, fit));
+        PictureJavaProgram.of(shape, preparation));
   }
 
   private static String python(Fit fit) {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.PictureProgram;
@@ -84,7 +85,8 @@ final class PictureJavaProgram {
 
   private PictureJavaProgram() {}
 
-  static String of(ItemShape shape, Fit fit) {
+  static String of(ItemShape shape, PicturePreparation preparation) {
+    Fit fit = preparation.fit();
     boolean drawing = fit == Fit.DRAWING;
     String program =
         (fit == Fit.PAD ? ANY_SIZE : RIGHT_SIZE)
@@ -96,6 +98,6 @@ final class PictureJavaProgram {
             .replace(
                 "{shape}",
                 shape.dimensions().stream().map(String::valueOf).collect(Collectors.joining(", ")));
-    return PictureProgram.complete(program, shape);
+    return PictureProgram.complete(program, shape, preparation);
   }
 }

@@ -34,6 +34,12 @@ final class TextExamplePrograms {
           inputs[f"{prefix}tokens{column}"] = np.array([tokenizer.encode(text).ids], np.int64)
       """;
 
+  private static final String JAVA_SCRIPT_IMPORTS =
+      """
+      import { readFile } from "node:fs/promises";
+      import { Tokenizer } from "@huggingface/tokenizers";
+      """;
+
   private static final String JAVA_SCRIPT =
       """
       const given = process.argv.length > 2 ? process.argv.slice(2) : [{examples}];
@@ -114,9 +120,7 @@ final class TextExamplePrograms {
             + ifEncoder("from tokenizers import Tokenizer\n")
             + insert(table.python(), "label, probabilities = ", PYTHON, PYTHON_TOKENS, examples()),
         "import crc32 from \"crc-32\";\n"
-            + ifEncoder(
-                "import { readFile } from \"node:fs/promises\";\n"
-                    + "import { Tokenizer } from \"@huggingface/tokenizers\";\n")
+            + ifEncoder(JAVA_SCRIPT_IMPORTS)
             + insert(
                 table.javaScript(), "const model = ", JAVA_SCRIPT, JAVA_SCRIPT_TOKENS, examples()),
         "import static java.nio.charset.StandardCharsets.UTF_8;\n\n"

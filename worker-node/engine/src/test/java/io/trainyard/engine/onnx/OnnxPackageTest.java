@@ -1,7 +1,6 @@
 package io.trainyard.engine.onnx;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.PicturePreparation;
@@ -15,21 +14,13 @@ import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.model.TrainedModel;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the Java program in the package as it is, with nothing but ONNX Runtime. */
 class OnnxPackageTest {
-  private static final long PATIENCE_SECONDS = 120;
 
   @TempDir Path folder;
 
@@ -52,7 +42,15 @@ class OnnxPackageTest {
     for (int i = 0; i < 40 * 20; i++) {
       picture.setRGB(i % 40, i / 40, random.nextInt());
     }
-    assertPreparedAlike(picture, shape, Fit.PAD);
+    assertPreparedAlike(picture, shape, new PicturePreparation(Fit.PAD));
+  }
+
+  @Test
+  void theProgramKnowsTheWhiteOfTwelveBits() throws Exception {
+    BufferedImage picture = new BufferedImage(17, 12, BufferedImage.TYPE_USHORT_GRAY);
+    picture.getRaster().setPixels(0, 0, 17, 12, new Random(3).ints(17 * 12, 0, 4500).toArray());
+
+    assertPreparedAlike(picture, ItemShape.of(12, 17), new PicturePreparation(Fit.PAD, 4095));
   }
 
   /** An image with a palette, as programs save small drawings: the first colour is the paper. */
@@ -67,13 +65,12 @@ class OnnxPackageTest {
     for (int x = 4; x < 13; x++) {
       picture.getRaster().setSample(x, 5, 0, 1);
     }
-    assertPreparedAlike(picture, shape, fit);
+    assertPreparedAlike(picture, shape, new PicturePreparation(fit));
   }
 
-  private void assertPreparedAlike(BufferedImage picture, ItemShape shape, Fit fit)
-      throws Exception {
+  private void assertPreparedAlike(
+      BufferedImage picture, ItemShape shape, PicturePreparation preparation) throws Exception {
     TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
-    PicturePreparation preparation = new PicturePreparation(fit);
     Path file = folder.resolve("picture.png");
     ImageIO.write(picture, "png", file.toFile());
     unpack(model, preparation);
@@ -82,7 +79,10 @@ class OnnxPackageTest {
         PredictionItem.of(
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
             .item();
-    assertAnswer(run("picture.png"), model.predict(List.of(item))[0], model);
+    ExampleRuns.assertAnswer(
+        ExampleRuns.java(folder, "onnxruntime", "picture.png"),
+        model.predict(List.of(item))[0],
+        model);
   }
 
   @Test
@@ -113,17 +113,8 @@ class OnnxPackageTest {
     TrainedModel model = table.train();
     unpack(model, table.preparation());
 
-    assertAnswer(run(), table.predictions(model)[0], model);
-  }
-
-  private static void assertAnswer(String printed, float[] expected, TrainedModel model) {
-    int best = 0;
-    for (int i = 1; i < expected.length; i++) {
-      best = expected[i] > expected[best] ? i : best;
-    }
-    int end = printed.lastIndexOf(' ');
-    assertThat(printed.substring(0, end)).isEqualTo(model.provenance().labels().get(best));
-    assertThat(Double.parseDouble(printed.substring(end))).isCloseTo(expected[best], within(1e-4));
+    ExampleRuns.assertAnswer(
+        ExampleRuns.java(folder, "onnxruntime"), table.predictions(model)[0], model);
   }
 
   private void unpack(TrainedModel model, Preparation preparation) throws IOException {
@@ -132,47 +123,10 @@ class OnnxPackageTest {
       OnnxPackage.write(
           TrainedSamples.parameters(model), preparation, TrainedSamples.NO_WEIGHTS, out);
     }
-    try (InputStream in = Files.newInputStream(file);
-        ZipInputStream zip = new ZipInputStream(in)) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Files.write(folder.resolve(entry.getName()), zip.readAllBytes());
-      }
-    }
+    ExampleRuns.unpack(file, folder);
     assertThat(Files.readString(folder.resolve("README.md")))
         .contains("```python\n" + Files.readString(folder.resolve("classify.py")) + "```")
         .contains("```javascript\n" + Files.readString(folder.resolve("classify.mjs")) + "```")
         .contains("```java\n" + Files.readString(folder.resolve("Classify.java")) + "```");
-  }
-
-  private String run(String... arguments) throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dfile.encoding=ISO-8859-1",
-                "-cp",
-                onnxRuntime(),
-                "Classify.java"));
-    command.addAll(List.of(arguments));
-    Path out = folder.resolve("out.txt");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectOutput(out.toFile())
-            .redirectError(folder.resolve("err.txt").toFile())
-            .start();
-    assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(Files.readString(folder.resolve("err.txt"))).isZero();
-    return Files.readString(out, StandardCharsets.ISO_8859_1).strip();
-  }
-
-  private static String onnxRuntime() {
-    String all =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return Arrays.stream(all.split(File.pathSeparator, -1))
-        .filter(part -> part.contains("onnxruntime"))
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

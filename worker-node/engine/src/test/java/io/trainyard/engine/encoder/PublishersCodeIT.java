@@ -1,0 +1,155 @@
+package io.trainyard.engine.encoder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.ItemShape;
+import java.awt.image.BufferedImage;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Holds the embeddings against those of the publishers' Python code, and prints both speeds. */
+@Tag("long")
+class PublishersCodeIT {
+  private static final Path SCRIPT = Path.of("../../infra/pytorch-benchmark/embeddings.py");
+  private static final WeightsSource WEIGHTS = new PublishedWeights();
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "DINOV2_SMALL, 224, 224, 3, 224, 224",
+    "DINOV2_SMALL, 43, 64, 1, 154, 224",
+    "RESNET18, 224, 224, 3, 224, 224",
+    "RESNET18, 400, 300, 3, 224, 168"
+  })
+  void picturesGetThePublishersEmbeddings(
+      Encoder encoder, int rows, int columns, int channels, int seenRows, int seenColumns)
+      throws Exception {
+    ItemShape shape = ItemShape.of(rows, columns, channels);
+    List<ItemContent> items = new ArrayList<>();
+    List<String> files = new ArrayList<>();
+    for (int seed = 0; seed < 8; seed++) {
+      items.add(SampleItems.pictureItem(shape, seed));
+      files.add(png(shape, seed));
+    }
+
+    compare(
+        encoder,
+        new PictureEmbedding(encoder, shape),
+        items,
+        Map.of("pictures", files, "rows", seenRows, "columns", seenColumns));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MINILM", "MULTILINGUAL_MINILM"})
+  void textsGetThePublishersEmbeddings(Encoder encoder) throws Exception {
+    String sentences = (SampleItems.TEXTS.get(0) + " ").repeat(3);
+    List<String> texts = new ArrayList<>(SampleItems.TEXTS);
+    // The long text gets a batch of its own in Python, so that its padding does not slow that down.
+    while (texts.size() < 65) {
+      texts.add(sentences.substring(0, 2 * texts.size()).strip());
+    }
+
+    compare(
+        encoder,
+        new TextEmbedding(Optional.of(encoder), SampleItems.table(1)),
+        texts.stream().map(SampleItems::row).toList(),
+        Map.of("texts", texts));
+  }
+
+  private void compare(
+      Encoder encoder, Embedding step, List<ItemContent> items, Map<String, Object> inputs)
+      throws Exception {
+    JsonNode reference = reference(encoder, inputs);
+    try (Embedder embedder = step.open(WEIGHTS)) {
+      embedder.embed(items);
+      long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      float[][] own = embedder.embed(items);
+      long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+      double least =
+          IntStream.range(0, own.length)
+              .mapToDouble(i -> cosine(own[i], reference.get("embeddings").get(i)))
+              .min()
+              .orElseThrow();
+      System.out.printf(
+          "%s: cosine %.6f or more; %.1f ms an item, PyTorch %.1f ms%n",
+          step.id(),
+          least,
+          nanos / 1e6 / own.length,
+          reference.get("seconds").asDouble() * 1e3 / own.length);
+      assertThat(least).isGreaterThanOrEqualTo(0.999);
+    }
+  }
+
+  /** The embedding is the end of an item's numbers. */
+  private static double cosine(float[] numbers, JsonNode reference) {
+    double product = 0;
+    double ownSquares = 0;
+    double referenceSquares = 0;
+    for (int i = 0; i < reference.size(); i++) {
+      double own = numbers[numbers.length - reference.size() + i];
+      double other = reference.get(i).asDouble();
+      product += own * other;
+      ownSquares += own * own;
+      referenceSquares += other * other;
+    }
+    return product / Math.sqrt(ownSquares * referenceSquares);
+  }
+
+  private JsonNode reference(Encoder encoder, Map<String, Object> inputs) throws Exception {
+    String python = PublishedWeights.python();
+    List<String> files = new ArrayList<>();
+    for (WeightsFile file : encoder.files()) {
+      files.add(WEIGHTS.path(file).toString());
+    }
+    Map<String, Object> request = new HashMap<>(inputs);
+    request.putAll(Map.of("encoder", encoder.key(), "files", files));
+    Path question = Files.write(folder.resolve("request.json"), Json.bytes(request));
+    Path answer = folder.resolve("answer.json");
+    Path log = folder.resolve("log.txt");
+    ProcessBuilder command =
+        new ProcessBuilder(python, SCRIPT.toString(), question.toString(), answer.toString());
+    command.environment().putAll(Map.of("HF_HUB_OFFLINE", "1", "TOKENIZERS_PARALLELISM", "false"));
+    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+    assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+    return Json.tree(Files.readAllBytes(answer));
+  }
+
+  private String png(ItemShape shape, int seed) throws IOException {
+    int type =
+        shape.pictureChannels() == 1 ? BufferedImage.TYPE_BYTE_GRAY : BufferedImage.TYPE_3BYTE_BGR;
+    BufferedImage picture = new BufferedImage(shape.length(1), shape.length(0), type);
+    picture
+        .getRaster()
+        .setDataElements(0, 0, shape.length(1), shape.length(0), SampleItems.picture(shape, seed));
+    File file = folder.resolve(seed + ".png").toFile();
+    ImageIO.write(picture, "png", file);
+    return file.toString();
+  }
+}

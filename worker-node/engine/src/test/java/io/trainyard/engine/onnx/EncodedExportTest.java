@@ -1,0 +1,89 @@
+package io.trainyard.engine.onnx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ai.onnxruntime.OrtEnvironment;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.encoder.TinyWeights;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.ModelFile;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the Java programs of models with an encoder as they are. */
+class EncodedExportTest {
+  private static final String WITH_TOKENIZERS = "onnxruntime|tokenizers|api-0|gson|jna|slf4j-api";
+
+  @TempDir Path folder;
+  private WeightsSource weights;
+
+  @BeforeEach
+  void createWeights() {
+    weights = new TinyWeights(folder);
+  }
+
+  @Test
+  void theProgramClassifiesAPhotoThatIsNotSquare() throws Exception {
+    assertExportAnswers(EncodedSample.photo(Encoder.DINOV2_SMALL, folder), "onnxruntime");
+
+    assertThat(folder.resolve("README.md"))
+        .content()
+        .contains("items x 168 x 224 x 3", "facebook/dinov2-small", "Apache-2.0")
+        .contains("onnxruntime-" + OrtEnvironment.getEnvironment().getVersion() + ".jar");
+  }
+
+  @Test
+  void theProgramClassifiesTextsBesideOtherColumns() throws Exception {
+    List<InputColumn> others =
+        List.of(TableSample.category("text_words", "a", "b"), TableSample.number("stars", 3, 1));
+
+    assertExportAnswers(EncodedSample.row(Encoder.MINILM.key(), others), WITH_TOKENIZERS);
+  }
+
+  @Test
+  void theProgramClassifiesHashedWordsBesideManyColumns() throws Exception {
+    List<InputColumn> others =
+        IntStream.rangeClosed(0, ColumnInputs.MAX_SEPARATE)
+            .<InputColumn>mapToObj(i -> TableSample.category("column " + i, "a", "b"))
+            .toList();
+
+    assertExportAnswers(EncodedSample.row(Encoder.NONE, others), "onnxruntime");
+  }
+
+  @Test
+  void aDownloadIsUsableAlone() throws Exception {
+    EncodedSample sample = EncodedSample.row(Encoder.MINILM.key(), List.of());
+    Path stored = folder.resolve("stored.zip");
+    Path download = folder.resolve("download.zip");
+    ModelFile.write(sample.model(), stored);
+
+    try (OutputStream out = Files.newOutputStream(download)) {
+      ModelWithEncoder.write(stored, sample.preparation(), weights, out);
+    }
+
+    ExampleRuns.unpack(download, folder);
+    assertJavaAnswers(sample, "\\.jar$");
+    assertThat(ModelFile.read(stored).provenance().embedding())
+        .isEqualTo(sample.model().provenance().embedding());
+  }
+
+  private void assertExportAnswers(EncodedSample sample, String libraries) throws Exception {
+    sample.exportTo(folder, weights);
+    assertJavaAnswers(sample, libraries);
+  }
+
+  private void assertJavaAnswers(EncodedSample sample, String libraries) throws Exception {
+    String printed = ExampleRuns.java(folder, libraries, sample.arguments().toArray(String[]::new));
+    ExampleRuns.assertAnswer(printed, sample.probabilities(weights), sample.model());
+    assertThat(folder.resolve("README.md"))
+        .content()
+        .contains(Files.readString(folder.resolve("Classify.java")));
+  }
+}

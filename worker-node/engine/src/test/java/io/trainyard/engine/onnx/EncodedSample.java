@@ -1,0 +1,125 @@
+package io.trainyard.engine.onnx;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.contract.model.PictureUse.Invert;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.SampleItems;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TrainedModel;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import javax.imageio.ImageIO;
+
+/**
+ * A model behind an embedding, and an item as the exported programs get it.
+ *
+ * @param arguments of the programs
+ */
+record EncodedSample(
+    TrainedModel model, Preparation preparation, ItemContent item, List<String> arguments) {
+  /** Writes a photo that has other proportions than the model's pictures. */
+  static EncodedSample photo(Encoder encoder, Path folder) throws IOException {
+    ItemShape shape = ItemShape.of(168, 224, 3);
+    byte[] pixels = SampleItems.picture(ItemShape.of(300, 250, 3), 30);
+    BufferedImage photo = new BufferedImage(250, 300, BufferedImage.TYPE_3BYTE_BGR);
+    photo.getRaster().setDataElements(0, 0, 250, 300, pixels);
+    Path file = folder.resolve("photo.png");
+    ImageIO.write(photo, "png", file.toFile());
+    PicturePreparation preparation = new PicturePreparation(Fit.PAD);
+    byte[] item =
+        PredictionItem.of(
+                Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
+            .item();
+    return new EncodedSample(
+        model(encoder.key(), shape, preparation),
+        preparation,
+        ItemContent.of(TrainedModel.numbers(item)),
+        List.of("photo.png"));
+  }
+
+  /**
+   * A row with gaps in the other columns, and the examples of two texts, one of them cut within a
+   * character.
+   */
+  static EncodedSample row(String encoder, List<InputColumn> others) {
+    List<TextColumn> columns =
+        List.of(
+            new TextColumn("title", "``` {size} Größe", true, 14, 9),
+            new TextColumn("body", String.join(" ", SampleItems.TEXTS), true, 4096, 200));
+    TableSample gaps = TableSample.ofGaps(others);
+    TablePreparation table = new TablePreparation(others, List.of(), true, null, null, columns);
+    float[] cells =
+        others.isEmpty()
+            ? new float[0]
+            : new PredictionRowEncoder(gaps.preparation()).encode(gaps.rows().get(0)).numbers();
+    float[] numbers = Arrays.copyOf(cells, table.itemSize());
+    List<String> texts =
+        columns.stream().map(text -> TextSlots.cut(text.example(), text.bytes())).toList();
+    for (int i = 0; i < texts.size(); i++) {
+      numbers[cells.length + i] =
+          columns.get(i).lengthNumber(texts.get(i).getBytes(StandardCharsets.UTF_8).length);
+    }
+    return new EncodedSample(
+        model(encoder, ItemShape.of(numbers.length), table),
+        table,
+        new ItemContent(numbers, texts),
+        List.of());
+  }
+
+  /** The network keeps its random weights, so that its answer depends on every number. */
+  private static TrainedModel model(String encoder, ItemShape shape, Preparation preparation) {
+    Hyperparameters settings =
+        new Hyperparameters(
+            1,
+            16,
+            0.001,
+            7L,
+            Map.of(
+                HyperparameterCatalog.ENCODER.key(),
+                encoder,
+                HyperparameterCatalog.UNITS.key(),
+                List.of(16)));
+    ModelProvenance provenance =
+        TrainedSamples.provenance(ModelType.MLP, shape, 4, preparation, settings);
+    return new TrainedModel(Network.initialise(provenance.layout(), settings), provenance);
+  }
+
+  /** Trainyard's own answer. */
+  float[] probabilities(WeightsSource weights) throws IOException {
+    try (Embedder embedder = model.provenance().embedding().orElseThrow().open(weights)) {
+      return model.predictNumbers(List.of(embedder.embed(List.of(item))))[0];
+    }
+  }
+
+  void exportTo(Path folder, WeightsSource weights) throws IOException {
+    Path file = folder.resolve("export.zip");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      OnnxPackage.write(TrainedSamples.parameters(model), preparation, weights, out);
+    }
+    ExampleRuns.unpack(file, folder);
+  }
+}

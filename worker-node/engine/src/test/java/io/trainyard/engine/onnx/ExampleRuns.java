@@ -1,0 +1,97 @@
+package io.trainyard.engine.onnx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.engine.model.TrainedModel;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Runs the programs in an exported zip as they are. */
+final class ExampleRuns {
+  private static final long PATIENCE_SECONDS = 120;
+
+  private ExampleRuns() {}
+
+  static void unpack(Path file, Path folder) throws IOException {
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : zip.stream().toList()) {
+        Files.copy(zip.getInputStream(entry), folder.resolve(entry.getName()));
+      }
+    }
+  }
+
+  static void assertAnswer(String printed, float[] expected, TrainedModel model) {
+    assertAnswer(printed, expected, model, 1e-4);
+  }
+
+  static void assertAnswer(String printed, float[] expected, TrainedModel model, double tolerance) {
+    int best = 0;
+    for (int i = 1; i < expected.length; i++) {
+      best = expected[i] > expected[best] ? i : best;
+    }
+    int end = printed.lastIndexOf(' ');
+    assertThat(printed.substring(0, end)).isEqualTo(model.provenance().labels().get(best));
+    assertThat(Double.parseDouble(printed.substring(end)))
+        .isCloseTo(expected[best], within(tolerance));
+  }
+
+  /**
+   * Runs Classify.java and returns the last line that it prints.
+   *
+   * @param libraries a pattern that is found in the paths of the libraries that it may use
+   */
+  static String java(Path folder, String libraries, String... arguments) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=ISO-8859-1",
+                "-DDJL_CACHE_DIR=" + folder,
+                "-cp",
+                classPath(Pattern.compile(libraries)),
+                "Classify.java"));
+    command.addAll(List.of(arguments));
+    return new String(run(folder, command), StandardCharsets.ISO_8859_1)
+        .lines()
+        .reduce("", (a, b) -> b);
+  }
+
+  static byte[] run(Path folder, List<String> command) throws Exception {
+    Path out = folder.resolve("out.txt");
+    Process process =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectOutput(out.toFile())
+            .redirectError(folder.resolve("err.txt").toFile())
+            .start();
+    try {
+      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+    assertThat(process.exitValue()).as(Files.readString(folder.resolve("err.txt"))).isZero();
+    return Files.readAllBytes(out);
+  }
+
+  private static String classPath(Pattern libraries) {
+    String all =
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    return Arrays.stream(all.split(File.pathSeparator, -1))
+        .filter(libraries.asPredicate())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+}
