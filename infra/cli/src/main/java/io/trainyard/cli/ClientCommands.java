@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.cli.compare.CompareCommand;
 import io.trainyard.cli.dataset.DatasetCommand;
+import io.trainyard.cli.encoder.EncoderCommand;
 import io.trainyard.cli.model.ModelCommand;
 import io.trainyard.cli.predict.PredictCommand;
 import io.trainyard.cli.run.ArchiveCommand;
@@ -56,6 +57,7 @@ public final class ClientCommands {
         .addSubcommand(new RunRemoveCommand(context))
         .addSubcommand("dataset", DatasetCommand.with(context))
         .addSubcommand("model", ModelCommand.with(context))
+        .addSubcommand("encoder", EncoderCommand.with(context))
         .addSubcommand(new PredictCommand(context))
         .addSubcommand(new ExportCommand(context))
         .addSubcommand(new ImportCommand(context))

@@ -3,10 +3,10 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.client.NewDataset;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
+import java.util.Objects;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
           + " folder or zip file of pictures, or a set of IDX files. Put the pictures of each class"
           + " in their own folder, name them by class (cat.1.jpg), or add a table such as labels.csv"
           + " with file names and classes.",
-      "The command prints how it understood the files. With --preview, it lists all columns of a"
+      "The command starts the cluster if necessary, and prints how it understood the files. With --preview, it lists all columns of a"
           + " table; --column changes how a column is used.",
       "With --preview, or if some items are faulty, the dataset is not saved yet: within an hour,"
           + " save it with `trainyard dataset publish`, or delete it with `trainyard dataset discard`."
@@ -64,17 +64,16 @@ public final class DatasetAddCommand extends ClusterCommand {
   public Integer call() throws InterruptedException {
     NewDataset dataset = files.dataset().with(reading.options());
     TerminalOutput commandOutput = context.terminal();
-    TransferProgressLine line =
-        new TransferProgressLine(
-            commandOutput, !json, "Uploading", "The master checks and stores the upload ...");
-    StagedUpload staged;
-    try {
-      staged = context.client().datasets().stage(dataset, line);
-    } finally {
-      line.clear();
-    }
+    context.cluster().ensureUp(json ? commandOutput.errorConsole() : commandOutput.console());
+    DatasetUploader uploader = new DatasetUploader(context, json);
+    StagedUpload staged = uploader.stage(dataset);
     if (!preview && (yes || staged.preview().faults() == 0)) {
-      publish(staged);
+      uploader.printSummary(staged);
+      StoreAnswer stored = uploader.publish(staged.id(), yes);
+      commandOutput.printSentences(json, stored, DatasetText.stored(stored));
+      if (!json) {
+        commandOutput.printSentence(nextTraining(stored));
+      }
       return ExitCode.OK;
     }
     commandOutput.printResult(
@@ -82,18 +81,9 @@ public final class DatasetAddCommand extends ClusterCommand {
     return preview ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  private void publish(StagedUpload staged) throws InterruptedException {
-    TerminalOutput commandOutput = context.terminal();
-    if (!json) {
-      UploadSummaryText.of(staged.preview())
-          .forEach(line -> commandOutput.printWrapped(line, UploadSummaryText.LABEL_WIDTH));
-    }
-    StoreAnswer stored = UploadPublishCommand.publish(context, staged.id(), yes, json);
-    commandOutput.printSentences(json, stored, DatasetText.stored(stored));
-    if (!json) {
-      new NextTrainingText(context.client().datasets())
-          .lines(stored)
-          .forEach(commandOutput::printSentence);
-    }
+  private static String nextTraining(StoreAnswer stored) {
+    String requested = Objects.requireNonNullElse(stored.otherName(), stored.name());
+    String name = requested.matches("[\\w.-]+") ? requested : stored.id();
+    return "Train on it with `trainyard train --dataset " + name + "`.";
   }
 }

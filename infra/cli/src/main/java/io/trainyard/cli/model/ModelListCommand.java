@@ -2,6 +2,7 @@ package io.trainyard.cli.model;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
@@ -46,7 +47,7 @@ public final class ModelListCommand extends ClusterCommand {
       String name = model.runName();
       table.row(
           "%.12s".formatted(model.id()),
-          model.model().name(),
+          ModelTypeText.of(model.model(), model.hyperparameters()),
           datasets.of(model.dataset(), model.datasetId()),
           ScoreText.value(model.testScore()),
           QuantityFormat.bytes(model.bytes()),

@@ -3,6 +3,7 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
@@ -11,8 +12,10 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
@@ -107,7 +110,9 @@ final class RunDetailsPrinter {
 
   private void settings() {
     Hyperparameters with = run.hyperparameters();
-    line("model", run.model().name());
+    line("model", ModelTypeText.of(run));
+    ModelChoice choice = run.choice();
+    optional("choice", choice == null ? null : choice.reason());
     String id = run.datasetId();
     line("dataset", dataset + (id == null ? "" : " (" + id + ")"));
     line(
@@ -148,6 +153,16 @@ final class RunDetailsPrinter {
   }
 
   private void progress(RunProgress progress) {
+    EncodingProgress encoding = progress.encoding();
+    if (encoding != null) {
+      line(
+          "progress",
+          "encoding, %s of %s"
+              .formatted(
+                  QuantityFormat.count(encoding.items()),
+                  QuantityFormat.count(encoding.totalItems(), "item")));
+      return;
+    }
     Double speed = progress.imagesPerSecond();
     line(
         "progress",

@@ -1,11 +1,13 @@
 package io.trainyard.cli.run;
 
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunResult;
@@ -90,7 +92,7 @@ final class RunTable {
         List.of(
             search.searchId(),
             name == null ? "-" : name,
-            search.model().name(),
+            ModelTypeText.of(search),
             datasets.of(search.dataset(), null),
             search.state().name(),
             best == null ? trials : trials + ", best " + ScoreText.value(best)));
@@ -108,7 +110,7 @@ final class RunTable {
         List.of(
             run.runId(),
             name == null ? "-" : name,
-            run.model().name(),
+            ModelTypeText.of(run),
             datasets.of(run),
             run.state().name(),
             progress));
@@ -122,6 +124,10 @@ final class RunTable {
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {
       String attempt = run.attempt() > 1 ? ", attempt " + run.attempt() : "";
+      EncodingProgress encoding = progress.encoding();
+      if (encoding != null) {
+        return "encoding " + encoding.items() + "/" + encoding.totalItems() + attempt;
+      }
       return "epoch " + progress.epoch() + "/" + progress.epochs() + attempt;
     }
     Checkpoint saved = run.checkpoint();

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     name = "search",
     mixinStandardHelpOptions = true,
     customSynopsis = {
-      "trainyard search TYPE --set KEY=VALUES [--set KEY=VALUES]... [OPTIONS]",
+      "trainyard search [TYPE] --set KEY=VALUES [--set KEY=VALUES]... [OPTIONS]",
       "       trainyard search COMMAND"
     },
     description = {
@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
       "  trainyard search cnn --set learning-rate=0.0001..0.01 --set dropout=0,0.2,0.5",
       "  trainyard search mlp --dataset titanic --set units=64,32/128 --method grid",
       "  trainyard search cnn --set learning-rate=0.0001..0.01 --minutes 60 --detach",
+      "  trainyard search --dataset photos --set learning-rate=0.0003..0.03",
       "  trainyard search show last"
     })
 public final class SearchCommand implements Callable<Integer> {
@@ -81,7 +82,7 @@ public final class SearchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     SearchRequest wanted = options.checkedRequest();
     TerminalOutput output = context.terminal();
-    LearningRateWarning.print(wanted.highestLearningRate(), output);
+    LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), output);
     boolean showsBar = output.interactive() && !json;
     try (InterruptionNotice notice = InterruptionNotice.install(output, showsBar, "search")) {
       TrainyardClient client =

@@ -2,6 +2,7 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
@@ -45,7 +46,7 @@ public final class SearchListCommand extends ClusterCommand {
       table.row(
           "%.10s".formatted(search.searchId()),
           name == null ? "-" : name,
-          search.model().name(),
+          ModelTypeText.of(search),
           datasets.of(search.dataset(), null),
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),

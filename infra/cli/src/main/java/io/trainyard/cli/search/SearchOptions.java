@@ -2,12 +2,15 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.ModelTypeNames;
 import io.trainyard.cli.UsageException;
+import io.trainyard.cli.train.AnyModelType;
 import io.trainyard.cli.train.HyperparameterOptions;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,8 @@ final class SearchOptions {
       arity = "0..1",
       paramLabel = "TYPE",
       completionCandidates = ModelTypeNames.class,
-      description = "The model type:%n${bundle:types}")
+      description =
+          "The model type:%n${bundle:types}%nWithout it, the cluster chooses one for --dataset.")
   private @Nullable String model;
 
   @Option(
@@ -92,20 +96,28 @@ final class SearchOptions {
   SearchRequest checkedRequest() {
     try {
       SearchRequest request = request(dataset);
-      var unused = request.toSpec(null);
+      var unused = checked(request);
       return request;
     } catch (TrainyardException e) {
       throw new UsageException(e.problem().detail(), e);
     }
   }
 
+  /** The settings as far as they are known without the dataset. */
+  static SearchSpec checked(SearchRequest request) {
+    return request.leavesModelOpen()
+        ? request.toSpec(AnyModelType.spec(request.common(), request.space().keySet()), null)
+        : request.toSpec(null);
+  }
+
   SearchRequest request(@Nullable String datasetToUse) {
-    if (model == null) {
+    if (model == null && dataset == null) {
       throw new UsageException(
-          "Give the model type: " + Words.all(new ModelTypeNames(), "or") + ".");
+          "Give the model type: " + Words.all(new ModelTypeNames(), "or") + "; or give --dataset.");
     }
     TaskRequest common = hyperparameters.request(datasetToUse, workers, name, tags, null);
-    return new SearchRequest(model, space(), runs, minutes, method, common);
+    return new SearchRequest(
+        model == null ? ModelType.AUTO : model, space(), runs, minutes, method, common);
   }
 
   private Map<String, String> space() {

@@ -2,10 +2,12 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchState;
@@ -37,11 +39,15 @@ final class SearchProgressText implements SearchProgressView {
 
   @Override
   public void submitted(SearchView search) {
+    ModelChoice choice = search.choice();
+    if (choice != null) {
+      output.printSentence(Words.safe(choice.reason()));
+    }
     output.printSentence(
         "Search %s: %s on %s, %s"
             .formatted(
                 output.style().bold(search.searchId()),
-                search.model(),
+                ModelTypeText.of(search),
                 Words.safe(datasetName.apply(search.dataset())),
                 SearchDetailsText.plan(search)));
     output.printSentence("Varies " + SearchDetailsText.space(search));

@@ -3,10 +3,12 @@ package io.trainyard.cli.search;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.search.SearchView;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,11 @@ public final class SearchShowCommand extends ClusterCommand {
     output.printWrapped(
         label("state") + output.style().state(view.state()) + ": " + Words.safe(view.reason()),
         LABEL_WIDTH);
-    line("model", view.model().name());
+    line("model", ModelTypeText.of(view));
+    ModelChoice choice = view.choice();
+    if (choice != null) {
+      line("choice", choice.reason());
+    }
     line(
         "dataset",
         DatasetNames.load(context.client().datasets(), Stream.of(view.dataset()))

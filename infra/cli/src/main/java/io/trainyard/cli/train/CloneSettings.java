@@ -11,7 +11,6 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -78,17 +77,7 @@ final class CloneSettings {
 
   /** Checks what does not depend on the cloned run. */
   private static void check(CloneRequest changes) {
-    ModelType possible =
-        Arrays.stream(ModelType.values())
-            .filter(type -> changes.additional().keySet().stream().allMatch(key -> has(type, key)))
-            .findFirst()
-            .orElse(ModelType.MLP);
+    ModelType possible = AnyModelType.having(changes.additional().keySet());
     var unused = changes.over(TaskRequest.DEFAULTS).toSpec(changes.modelOr(possible));
-  }
-
-  private static boolean has(ModelType type, String hyperparameter) {
-    return HyperparameterCatalog.find(hyperparameter)
-        .flatMap(known -> known.defaultOf(type))
-        .isPresent();
   }
 }

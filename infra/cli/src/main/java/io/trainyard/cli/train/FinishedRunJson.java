@@ -2,6 +2,7 @@ package io.trainyard.cli.train;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The last line of {@code train --json}.
  *
  * @param event always {@code finished}
+ * @param encoder omitted if the network has learned from scratch
  * @param epochs trained epochs, or the requested epochs if the run did not succeed
  * @param attempts number of attempts
  * @param error the reason why the run did not succeed; omitted if it succeeded
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
   "runId",
   "state",
   "model",
+  "encoder",
   "epochs",
   "attempts",
   "testAccuracy",
@@ -35,6 +38,7 @@ record FinishedRunJson(
     String runId,
     RunState state,
     ModelType model,
+    @Nullable String encoder,
     int epochs,
     int attempts,
     @Nullable Double testAccuracy,
@@ -50,6 +54,7 @@ record FinishedRunJson(
         run.runId(),
         run.state(),
         run.model(),
+        Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null),
         result == null ? run.hyperparameters().epochs() : result.epochs(),
         run.attempt(),
         result == null ? null : result.testAccuracy(),

@@ -10,6 +10,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -26,6 +27,7 @@ final class SubmitAndFollow {
   private static final Duration LINE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration CONTACT_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration TICK = Duration.ofMillis(200);
+  private static final int TICKS_PER_POLL = 3;
 
   private final CommandContext context;
   private final FollowOptions options;
@@ -62,6 +64,17 @@ final class SubmitAndFollow {
     synchronized void tick() {
       view.tick(now);
     }
+
+    synchronized boolean isBeforeTraining() {
+      return now.iteration() == 0 || now.state() == RunState.QUEUED;
+    }
+
+    /** The first iteration may have arrived while the run was requested. */
+    synchronized void polled(RunView run) {
+      if (isBeforeTraining()) {
+        view.polled(run);
+      }
+    }
   }
 
   /** Starts the cluster if necessary, and submits a run whose settings have been checked. */
@@ -87,15 +100,13 @@ final class SubmitAndFollow {
 
   private int run(RunSubmitter submitter, @Nullable Console startConsole)
       throws InterruptedException {
-    TrainingView view = view();
     try (InterruptionNotice notice =
         InterruptionNotice.install(context.terminal(), showsBar(), "run")) {
       TrainyardClient client =
           startConsole == null ? context.client() : context.cluster().ensureUp(startConsole);
-      RunView run =
-          submitter.submit(client, PreparationView.of(context.terminal(), options.json()));
-      notice.submitted("Run " + run.runId() + " continues.", hints(run));
-      view.submitted(run);
+      PreparationView preparation = PreparationView.of(context.terminal(), options.json());
+      TrainingView view = view();
+      RunView run = announce(submitter.submit(client, preparation), view, notice);
       if (options.detach()) {
         if (!options.json()) {
           hints(run).forEach(context.terminal()::print);
@@ -103,9 +114,23 @@ final class SubmitAndFollow {
         return ExitCode.OK;
       }
       RunView ended = follow(client, view, run);
+      if (FailedDownload.leavesAnotherChoice(ended, client)) {
+        if (showsBar()) {
+          context.terminal().redraw("");
+        }
+        preparation.warning(FailedDownload.sentence(ended));
+        view = view();
+        ended = follow(client, view, announce(submitter.submit(client, preparation), view, notice));
+      }
       view.finished(ended);
       return ended.state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
     }
+  }
+
+  private static RunView announce(RunView run, TrainingView view, InterruptionNotice notice) {
+    notice.submitted("Run " + run.runId() + " continues.", hints(run));
+    view.submitted(run);
+    return run;
   }
 
   private static RunView follow(TrainyardClient client, TrainingView view, RunView run)
@@ -114,7 +139,11 @@ final class SubmitAndFollow {
     try (RunFollower follower =
         new RunFollower(client, run.runId(), progress::show, CONTACT_TIMEOUT)) {
       Optional<RunView> ended = follower.awaitEnd(TICK);
-      while (ended.isEmpty()) {
+      boolean hasEncoder = Encoder.of(run.hyperparameters()).isPresent();
+      for (int tick = 0; ended.isEmpty(); tick++) {
+        if (hasEncoder && tick % TICKS_PER_POLL == 0 && progress.isBeforeTraining()) {
+          poll(client, run.runId()).ifPresent(progress::polled);
+        }
         progress.tick();
         ended = follower.awaitEnd(TICK);
       }
@@ -125,6 +154,15 @@ final class SubmitAndFollow {
           "%s The run may still continue; follow it with `trainyard logs %s --follow`."
               .formatted(e.problem().detail(), run.runId()),
           e);
+    }
+  }
+
+  private static Optional<RunView> poll(TrainyardClient client, String runId) {
+    try {
+      return Optional.of(client.runs().find(runId));
+    } catch (TrainyardException e) {
+      // The follower reports a cluster that does not answer.
+      return Optional.empty();
     }
   }
 

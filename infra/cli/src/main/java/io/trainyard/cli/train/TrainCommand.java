@@ -1,34 +1,45 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code trainyard train}: trains a model; starts the cluster and stores MNIST if necessary. */
+/** {@code trainyard train}: trains a model; starts the cluster and stores the data if necessary. */
 @Command(
     name = "train",
     mixinStandardHelpOptions = true,
-    abbreviateSynopsis = true,
+    customSynopsis = {
+      "trainyard train [TYPE] FILE|FOLDER [OPTIONS]",
+      "       trainyard train [TYPE] --dataset DATASET [OPTIONS]",
+      "       trainyard train TYPE [OPTIONS]"
+    },
     description = {
       "Train a model and show its progress.",
+      "Without a model type, the cluster chooses one for the data, with a pretrained encoder for photos and texts, and says why.",
       "The command starts the cluster if necessary. Ctrl+C ends this display only; the run"
           + " continues.",
-      "The defaults suit MNIST. For tables and small datasets, the cluster chooses more epochs and"
-          + " smaller batches."
+      "The defaults below suit MNIST. For other datasets and for encoders, the cluster adapts them."
     },
     footerHeading = "%nExamples:%n",
     footer = {
+      "  trainyard train photos/",
+      "  trainyard train reviews.csv --label stars",
+      "  trainyard train --dataset photos --encoder resnet18",
       "  trainyard train cnn",
-      "  trainyard dataset add titanic.csv --label survived",
-      "  trainyard train mlp --dataset titanic",
       "  trainyard train mlp --epochs 5 --learning-rate 0.0005 --tags mlp,slow",
-      "  trainyard train cnn --epochs 30 --patience 5 --dropout 0.2",
+      "  trainyard train cnn drawings/ --epochs 30 --patience 5 --dropout 0.2",
       "  trainyard train lstm --name baseline --detach",
       "  trainyard train cnn --json | tail -1"
     })
@@ -39,6 +50,9 @@ public final class TrainCommand implements Callable<Integer> {
 
   @Mixin private final FollowOptions how = new FollowOptions();
 
+  /** Set once it is stored; a second run follows if the download of weights fails. */
+  private @Nullable String dataset;
+
   private TrainCommand(CommandContext context) {
     this.context = context;
   }
@@ -47,22 +61,38 @@ public final class TrainCommand implements Callable<Integer> {
   public static CommandLine with(CommandContext context) {
     TrainCommand command = new TrainCommand(context);
     CommandLine line = new CommandLine(command);
-    command.options.addHyperparameters(line.getCommandSpec());
+    command.options.addTo(line.getCommandSpec());
     return line;
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    RunSpec wanted = options.spec();
-    LearningRateWarning.print(wanted.hyperparameters().learningRate(), context.terminal());
+    TrainOptions.Wanted wanted = options.wanted();
+    LearningRateWarning.print(wanted.spec().hyperparameters().learningRate(), context.terminal());
     return new SubmitAndFollow(context, how)
         .runStartingCluster((client, view) -> submit(client, view, wanted));
   }
 
-  private RunView submit(TrainyardClient client, PreparationView view, RunSpec wanted)
+  private RunView submit(TrainyardClient client, PreparationView view, TrainOptions.Wanted wanted)
       throws InterruptedException {
-    String dataset = new DatasetPreparation(client.datasets(), view).prepare(wanted.dataset());
-    String id = client.runs().submit(wanted.model(), options.request(dataset)).runId();
-    return client.runs().find(id);
+    if (dataset == null) {
+      dataset = prepare(client, view, wanted);
+    }
+    TaskRequest request = options.request(dataset);
+    ModelType model = wanted.model();
+    SubmitAnswer accepted =
+        model == null ? client.runs().submit(request) : client.runs().submit(model, request);
+    return client.runs().find(accepted.runId());
+  }
+
+  private String prepare(TrainyardClient client, PreparationView view, TrainOptions.Wanted wanted)
+      throws InterruptedException {
+    DataFile file = wanted.file();
+    if (file == null) {
+      return new DatasetPreparation(client.datasets(), view).prepare(wanted.spec().dataset());
+    }
+    StoreAnswer stored = file.add(context, how.json());
+    view.stored(stored);
+    return Objects.requireNonNullElse(stored.otherName(), stored.name());
   }
 }

@@ -2,10 +2,14 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.ModelTypeNames;
 import io.trainyard.cli.UsageException;
+import io.trainyard.cli.dataset.DataFile;
+import io.trainyard.cli.dataset.DataFileOptions;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,18 +18,27 @@ import picocli.CommandLine.Parameters;
 
 /** The settings of a new run; the cluster chooses omitted settings for the model and dataset. */
 final class TrainOptions {
-  @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(
+      index = "0",
+      arity = "0..1",
       paramLabel = "TYPE",
       completionCandidates = ModelTypeNames.class,
-      description = "The model type:%n${bundle:types}")
-  private String model;
+      description = "The model type:%n${bundle:types}%nWithout it, the cluster chooses.")
+  private @Nullable String first;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "FILE|FOLDER",
+      description =
+          "A table, or a folder or zip file of pictures or texts, to add as with `trainyard dataset add` and to train on.")
+  private @Nullable String second;
 
   @Option(
       names = "--dataset",
       paramLabel = "DATASET",
       description =
-          "The dataset to train on (default: mnist, which is stored when it is first used).")
+          "The dataset to train on (default: mnist, which is stored when it is first used). With a file or folder, its name (default: that of the file or folder).")
   private @Nullable String dataset;
 
   @Option(
@@ -54,15 +67,41 @@ final class TrainOptions {
 
   private final HyperparameterOptions hyperparameters = new HyperparameterOptions();
 
-  /** Adds the options that the catalog of hyperparameters describes. */
-  void addHyperparameters(CommandSpec command) {
+  private final DataFileOptions reading = new DataFileOptions();
+
+  /** Adds the options of hyperparameters and those for reading a file. */
+  void addTo(CommandSpec command) {
+    reading.addTo(command);
     hyperparameters.addTo(command);
   }
 
-  /** The settings with their defaults; a UsageException names an invalid setting. */
-  RunSpec spec() {
+  /**
+   * What the user wants.
+   *
+   * @param model null if the cluster is to choose it
+   * @param file null for a stored dataset
+   * @param spec the settings as far as they are known without the dataset
+   */
+  record Wanted(@Nullable ModelType model, @Nullable DataFile file, RunSpec spec) {}
+
+  /** Checks all that does not depend on the dataset; a UsageException says what is wrong. */
+  Wanted wanted() {
+    if (first == null && dataset == null) {
+      throw new UsageException(
+          "Give a file or folder, --dataset, or a model type: "
+              + Words.all(new ModelTypeNames(), "or")
+              + ".");
+    }
     try {
-      return request(dataset).toSpec(ModelType.parse(model));
+      TrainArguments given = TrainArguments.of(first, second);
+      ModelType model = given.model();
+      TaskRequest request = request(dataset);
+      RunSpec spec = model == null ? AnyModelType.spec(request) : request.toSpec(model);
+      Path data = given.data();
+      if (data == null) {
+        reading.requireUnused();
+      }
+      return new Wanted(model, data == null ? null : reading.of(data, dataset), spec);
     } catch (TrainyardException e) {
       throw new UsageException(e.problem().detail(), e);
     }

@@ -4,11 +4,14 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.StreamEventJsonLines;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
+import org.jspecify.annotations.Nullable;
 
 /** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
 final class TrainingJsonView implements TrainingView {
   private final TerminalOutput commandOutput;
   private final StreamEventJsonLines json = new StreamEventJsonLines();
+
+  private @Nullable EncoderStep shownStep;
 
   TrainingJsonView(TerminalOutput commandOutput) {
     this.commandOutput = commandOutput;
@@ -27,6 +30,15 @@ final class TrainingJsonView implements TrainingView {
   @Override
   public void tick(FollowedRunState now) {
     // Programs do not need updates without an event.
+  }
+
+  @Override
+  public void polled(RunView run) {
+    EncoderStep step = EncoderStep.of(run).orElse(null);
+    if (step != null && !step.equals(shownStep)) {
+      commandOutput.printJson(json.named("progress", step));
+      shownStep = step;
+    }
   }
 
   @Override

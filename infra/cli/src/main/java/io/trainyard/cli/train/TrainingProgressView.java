@@ -5,9 +5,11 @@ import io.trainyard.cli.text.QuantityFormat;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Shows the progress within an epoch. For one thread. */
+/** Shows the progress within an epoch, and before the first one. For one thread. */
 interface TrainingProgressView {
   void show(FollowedRunState now);
+
+  void show(EncoderStep step);
 
   /** Makes room for the next line of text. */
   void clear();
@@ -41,6 +43,12 @@ interface TrainingProgressView {
       String line =
           ProgressBarLine.of(now, commandOutput.width().getAsInt(), commandOutput.unicode());
       commandOutput.redraw(line);
+      drawn = true;
+    }
+
+    @Override
+    public void show(EncoderStep step) {
+      commandOutput.redraw(step.bar(commandOutput.width().getAsInt(), commandOutput.unicode()));
       drawn = true;
     }
 
@@ -80,6 +88,13 @@ interface TrainingProgressView {
                   QuantityFormat.loss(loss),
                   now.speed() + now.contributions().map(text -> " (" + text + ")").orElse(""),
                   left));
+    }
+
+    @Override
+    public void show(EncoderStep step) {
+      if (pace.isDue()) {
+        commandOutput.print(step.line());
+      }
     }
 
     @Override

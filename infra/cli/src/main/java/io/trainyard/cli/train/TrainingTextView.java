@@ -6,15 +6,18 @@ import io.trainyard.cli.run.ParentRunText;
 import io.trainyard.cli.run.RestartedAttemptText;
 import io.trainyard.cli.run.RunStateText;
 import io.trainyard.cli.run.RunWorkersText;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -22,6 +25,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +41,7 @@ final class TrainingTextView implements TrainingView {
   private final TrainResultPrinter summary;
   private final Function<RunView, String> datasetName;
   private boolean lost;
+  private boolean polled;
   private @Nullable RunState shown;
   private String shownReason = "";
   private int attempt;
@@ -57,25 +62,54 @@ final class TrainingTextView implements TrainingView {
 
   @Override
   public void submitted(RunView run) {
+    ModelChoice choice = run.choice();
+    if (choice != null) {
+      line(Words.safe(choice.reason()));
+    }
+    polled = Encoder.of(run.hyperparameters()).isPresent();
     Lineage parent = run.parent();
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
             .formatted(
                 commandOutput.style().bold(run.runId()),
-                run.model(),
+                ModelTypeText.of(run),
                 Words.safe(datasetName.apply(run)),
                 QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
                 run.hyperparameters().batchSize(),
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
                 parent == null ? "" : ", " + ParentRunText.of(parent)));
-    state(run.state(), hasFreeWorker(run) ? PlainRunReasons.QUEUED : run.reason(), 0);
+    state(run.state(), reasonOf(run), 0);
+  }
+
+  @Override
+  public void polled(RunView run) {
+    Optional<EncoderStep> step = EncoderStep.of(run);
+    if (step.isPresent()) {
+      progress.show(step.get());
+    } else if (run.state() == RunState.QUEUED && shown == RunState.QUEUED) {
+      state(RunState.QUEUED, reasonOf(run), attempt);
+    }
+  }
+
+  /** Leaves out what changes within a moment, or what a progress bar shows. */
+  private static String reasonOf(RunView run) {
+    CodedReason reason = run.codedReason();
+    boolean lookup = reason != null && reason.code().equals(ReasonCode.WEIGHTS_LOOKUP.name());
+    return lookup
+            || hasFreeWorker(run)
+            || (run.state() == RunState.QUEUED && EncoderStep.of(run).isPresent())
+        ? PlainRunReasons.QUEUED
+        : run.reason();
   }
 
   @Override
   public void event(StreamEvent event, FollowedRunState now) {
     if (event instanceof StreamEvent.Change change) {
-      state(now.state(), now.reason() + more(change.change()), now.attempt());
+      // Only a polled run tells a download, which has a bar, from other reasons for waiting.
+      if (!polled || now.state() != RunState.QUEUED || shown != RunState.QUEUED) {
+        state(now.state(), now.reason() + more(change.change()), now.attempt());
+      }
     } else if (event instanceof StreamEvent.Point point) {
       if (point.metric() instanceof Metric.Epoch epoch) {
         epoch(epoch);

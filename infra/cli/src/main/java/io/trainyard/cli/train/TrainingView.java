@@ -13,5 +13,8 @@ interface TrainingView {
   /** Called regularly while no event arrives. */
   void tick(FollowedRunState now);
 
+  /** A run with an encoder, regularly until its first iteration, because no events come then. */
+  void polled(RunView run);
+
   void finished(RunView run);
 }

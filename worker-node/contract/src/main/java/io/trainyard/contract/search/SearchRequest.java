@@ -112,11 +112,7 @@ public record SearchRequest(
 
   /** The highest learning rate of a trial. Throws the same problems as {@link #toSpec}. */
   public double highestLearningRate() {
-    SearchRange varied =
-        SearchSpace.parse(space, modelType())
-            .ranges()
-            .get(HyperparameterCatalog.LEARNING_RATE.key());
-    return varied == null ? toSpec(null).run().hyperparameters().learningRate() : varied.highest();
+    return toSpec(null).highestLearningRate();
   }
 
   private static RunSpec commonSettings(TaskRequest common, RunSpec spec) {

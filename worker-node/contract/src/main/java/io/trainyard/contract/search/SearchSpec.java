@@ -1,6 +1,7 @@
 package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,5 +30,14 @@ public record SearchSpec(
     int priority) {
   public SearchSpec {
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
+  }
+
+  /** The highest learning rate of a trial. */
+  public double highestLearningRate() {
+    SearchRange varied =
+        SearchSpace.parse(space, run.model())
+            .ranges()
+            .get(HyperparameterCatalog.LEARNING_RATE.key());
+    return varied == null ? run.hyperparameters().learningRate() : varied.highest();
   }
 }

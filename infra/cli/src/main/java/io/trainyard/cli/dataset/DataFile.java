@@ -1,0 +1,74 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.run.StreamEventJsonLines;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.DatasetNames;
+import io.trainyard.client.DatasetsClient;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.UploadChange;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.util.Set;
+
+/**
+ * A file or folder that a command adds as a dataset before it trains. Data that the cluster has
+ * already is not stored again.
+ *
+ * @param named whether the user has chosen the name; else changed data gets the next free one of
+ *     {@code photos}, {@code photos-2} and so on
+ */
+public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults) {
+  /** Adds the data; throws INVALID_DATASET if it has faulty items that may not be left out. */
+  public StoreAnswer add(CommandContext context, boolean json) throws InterruptedException {
+    DatasetsClient datasets = context.client().datasets();
+    int version = named ? 1 : newestVersion(datasets);
+    DatasetUploader uploader = new DatasetUploader(context, json);
+    StagedUpload staged =
+        uploader.stage(new NewDataset(name(version), dataset.content(), dataset.options()));
+    if (!leaveOutFaults && staged.preview().faults() > 0) {
+      throw refuseFaults(staged, context, json);
+    }
+    uploader.printSummary(staged);
+    try {
+      return uploader.publish(staged.id(), leaveOutFaults);
+    } catch (TrainyardException e) {
+      if (named || e.code() != ErrorCode.NAME_TAKEN) {
+        throw e;
+      }
+      StagedUpload renamed =
+          datasets.change(staged.id(), new UploadChange(name(version + 1), null));
+      return uploader.publish(renamed.id(), leaveOutFaults);
+    }
+  }
+
+  private int newestVersion(DatasetsClient datasets) {
+    Set<String> taken = DatasetNames.of(datasets.list().datasets()).all();
+    int version = 1;
+    while (taken.contains(name(version + 1))) {
+      version++;
+    }
+    return version;
+  }
+
+  private String name(int version) {
+    return version == 1 ? dataset.name() : dataset.name() + "-" + version;
+  }
+
+  private static TrainyardException refuseFaults(
+      StagedUpload staged, CommandContext context, boolean json) {
+    TerminalOutput output = context.terminal();
+    output.printResult(
+        json,
+        new StreamEventJsonLines().named("upload", staged),
+        UploadPreviewText.of(staged, context.clock(), output));
+    return new TrainyardException(
+        ErrorCode.INVALID_DATASET,
+        "The data has "
+            + QuantityFormat.count(staged.preview().faults(), "faulty item")
+            + ". Correct the data, or add --yes to train on the rest.");
+  }
+}

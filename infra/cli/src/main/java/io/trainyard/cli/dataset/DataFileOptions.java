@@ -1,0 +1,71 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.DatasetFiles;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.error.TrainyardException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.ArgGroupSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** The options of {@code dataset add} for a command that adds a file or folder on its way. */
+public final class DataFileOptions {
+  /** Such a command has a seed of its own. */
+  private static final String SEED = "--seed";
+
+  @Option(
+      names = "--test",
+      paramLabel = "FILE|FOLDER",
+      description = "A file or folder of the same kind with the test set.")
+  private @Nullable Path test;
+
+  @Option(names = "--yes", description = "Leave out faulty items and use the rest.")
+  private boolean yes;
+
+  private final DatasetParsingOptions reading = new DatasetParsingOptions();
+  private final List<OptionSpec> options = new ArrayList<>();
+
+  /** Adds the options under a heading of their own. */
+  public void addTo(CommandSpec command) {
+    Stream.of(reading, this)
+        .flatMap(holder -> CommandSpec.forAnnotatedObject(holder).options().stream())
+        .filter(option -> !option.longestName().equals(SEED))
+        .forEach(option -> options.add(option.toBuilder().build()));
+    ArgGroupSpec.Builder section =
+        ArgGroupSpec.builder().validate(false).heading("%nReading FILE or FOLDER:%n");
+    options.forEach(section::addArg);
+    command.addArgGroup(section.build());
+  }
+
+  /** Throws a UsageException if one of the options is given. */
+  public void requireUnused() {
+    for (OptionSpec option : options) {
+      if (!option.originalStringValues().isEmpty()) {
+        throw new UsageException(
+            option.longestName()
+                + " says how to read a file or folder, so it needs one. A stored dataset does not change.");
+      }
+    }
+  }
+
+  /**
+   * Checks the file and the options; a UsageException says what is wrong.
+   *
+   * @param name null to name the dataset after the file
+   */
+  public DataFile of(Path file, @Nullable String name) {
+    try {
+      NewDataset dataset =
+          DatasetFiles.of(name == null ? DatasetFiles.nameOf(file) : name, file, test);
+      return new DataFile(dataset.with(reading.options()), name != null, yes);
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+  }
+}

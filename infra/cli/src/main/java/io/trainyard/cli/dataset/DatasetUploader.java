@@ -1,0 +1,33 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.client.NewDataset;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.StoreAnswer;
+
+/** Uploads and publishes a dataset, and shows the progress on a terminal. */
+record DatasetUploader(CommandContext context, boolean json) {
+  StagedUpload stage(NewDataset dataset) {
+    TransferProgressLine line =
+        new TransferProgressLine(
+            context.terminal(), !json, "Uploading", "The master checks and stores the upload ...");
+    try {
+      return context.client().datasets().stage(dataset, line);
+    } finally {
+      line.clear();
+    }
+  }
+
+  /** Prints how the master has understood the files. */
+  void printSummary(StagedUpload staged) {
+    if (!json) {
+      UploadSummaryText.of(staged.preview())
+          .forEach(line -> context.terminal().printWrapped(line, UploadSummaryText.LABEL_WIDTH));
+    }
+  }
+
+  StoreAnswer publish(String upload, boolean leaveOutFaults) throws InterruptedException {
+    return UploadPublishCommand.publish(context, upload, leaveOutFaults, json);
+  }
+}

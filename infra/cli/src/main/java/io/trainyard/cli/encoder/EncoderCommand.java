@@ -1,0 +1,33 @@
+package io.trainyard.cli.encoder;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.CommandGroup;
+import io.trainyard.cli.UsageException;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.TrainyardException;
+import java.util.Locale;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code trainyard encoder}: groups the commands for encoders; shows its help on its own. */
+@Command(
+    name = "encoder",
+    mixinStandardHelpOptions = true,
+    description = "List the pretrained encoders, and fetch their weights in advance.")
+public final class EncoderCommand extends CommandGroup {
+  public static CommandLine with(CommandContext context) {
+    return new CommandLine(new EncoderCommand())
+        .addSubcommand(new EncoderListCommand(context))
+        .addSubcommand(new EncoderFetchCommand(context))
+        .addSubcommand(new EncoderCancelCommand(context));
+  }
+
+  /** Throws a UsageException that lists the encoders. */
+  static Encoder parse(String name) {
+    try {
+      return Encoder.parse(name.toLowerCase(Locale.ROOT));
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+  }
+}

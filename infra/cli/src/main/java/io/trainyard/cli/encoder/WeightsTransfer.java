@@ -1,0 +1,86 @@
+package io.trainyard.cli.encoder;
+
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.await.FutureWait;
+import io.trainyard.cli.await.Poller;
+import io.trainyard.client.EncodersClient;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Moves the weights of encoders, and shows the progress on a terminal. */
+record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean json) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+
+  /** Waits until the master has them; throws its sentence if it cannot get them. */
+  EncoderView fetch(Encoder encoder) throws InterruptedException {
+    String name = encoder.key();
+    EncoderView ended = encoders.fetch(name);
+    if (ended.state().isFetching()) {
+      ended = awaitEnd(name);
+    }
+    if (ended.state() != EncoderView.State.STORED) {
+      throw new TrainyardException(
+          ErrorCode.NOT_READY,
+          Objects.requireNonNullElse(
+              ended.error(), "The master has stopped fetching " + name + "; try again."));
+    }
+    return ended;
+  }
+
+  private EncoderView awaitEnd(String name) throws InterruptedException {
+    TransferProgressLine download = line("Downloading " + name);
+    TransferProgressLine storing = line("Storing " + name);
+    try (Poller poller = Poller.onDaemonThread()) {
+      return FutureWait.await(
+          poller.pollUntilPresent(
+              () -> {
+                EncoderView now = encoders.find(name);
+                (now.state() == EncoderView.State.DOWNLOADING ? download : storing)
+                    .moved(now.doneBytes(), now.bytes());
+                return now.state().isFetching() ? Optional.empty() : Optional.of(now);
+              },
+              POLL_INTERVAL));
+    } finally {
+      download.clear();
+    }
+  }
+
+  EncoderView upload(Encoder encoder, EncoderFolder source) {
+    EncoderView now = encoders.find(encoder.key());
+    if (now.state() == EncoderView.State.STORED) {
+      return now;
+    }
+    TransferProgressLine line = line("Uploading " + encoder.key());
+    try {
+      for (WeightsFile file : encoder.files()) {
+        now = encoders.upload(encoder.key(), file, source.require(file), line);
+      }
+      return now;
+    } finally {
+      line.clear();
+    }
+  }
+
+  void save(Encoder encoder, EncoderFolder target) {
+    TransferProgressLine line = line("Saving " + encoder.key());
+    try {
+      encoder
+          .files()
+          .forEach(file -> encoders.download(encoder.key(), file, target.placeFor(file), line));
+    } finally {
+      line.clear();
+    }
+  }
+
+  private TransferProgressLine line(String activity) {
+    return new TransferProgressLine(
+        output, !json, activity, "Checking and storing the weights ...");
+  }
+}

@@ -1,0 +1,43 @@
+package io.trainyard.cli.train;
+
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunView;
+
+/** Recognises a run that has failed only because the master chose an encoder that it cannot get. */
+final class FailedDownload {
+  private static final String ERROR_CODE = "WEIGHTS_UNAVAILABLE";
+
+  private FailedDownload() {}
+
+  /** Whether the same request would get a run without that encoder now. */
+  static boolean leavesAnotherChoice(RunView ended, TrainyardClient client) {
+    RunError error = ended.error();
+    ModelChoice choice = ended.choice();
+    if (error == null
+        || !error.code().equals(ERROR_CODE)
+        || choice == null
+        || isEncoderGiven(choice)) {
+      return false;
+    }
+    Recommendation next = client.datasets().defaults(ended.dataset()).recommended();
+    return next != null
+        && !Encoder.of(next.hyperparameters()).equals(Encoder.of(ended.hyperparameters()));
+  }
+
+  private static boolean isEncoderGiven(ModelChoice choice) {
+    return choice.codedReasons().stream()
+        .anyMatch(reason -> reason.code().equals(ReasonCode.CHOSE_GIVEN_ENCODER.name()));
+  }
+
+  /** The choice of the next run says why the download has failed. */
+  static String sentence(RunView ended) {
+    return "Run "
+        + ended.runId()
+        + " has failed, because its weights could not be fetched. Another run follows.";
+  }
+}
