@@ -213,7 +213,7 @@ class ClientCommandsTest {
     assertThat(cluster.run("dataset")).isEqualTo(2);
 
     assertThat(cluster.out())
-        .contains("Usage: trainyard train [OPTIONS] TYPE")
+        .contains("Usage: trainyard train [TYPE] FILE|FOLDER [OPTIONS]")
         .contains("trainyard train cnn")
         .contains("complete -F");
   }

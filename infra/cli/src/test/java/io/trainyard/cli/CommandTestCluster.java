@@ -70,8 +70,12 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
   }
 
   public CommandTestCluster refusing(String path, ErrorCode code, String detail) {
-    byte[] body = Json.bytes(Problem.of(code, detail));
-    return on(path, exchange -> answer(exchange, code.status(), Problem.MEDIA_TYPE, body));
+    return on(path, exchange -> refuse(exchange, code, detail));
+  }
+
+  public static void refuse(HttpExchange exchange, ErrorCode code, String detail)
+      throws IOException {
+    answer(exchange, code.status(), Problem.MEDIA_TYPE, Json.bytes(Problem.of(code, detail)));
   }
 
   /** Runs a command and returns its exit code. */

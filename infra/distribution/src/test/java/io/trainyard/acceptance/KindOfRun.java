@@ -20,6 +20,9 @@ import java.util.Map;
 record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String, String> seen) {
   static final String SEARCH = "tiny-search";
 
+  /** The only kind that needs weights. */
+  static final String WITH_ENCODER = "pretrained encoder";
+
   /** {@link ReleasedClientIT} tests each entry. */
   static final List<KindOfRun> ALL =
       List.of(
@@ -31,6 +34,11 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               succeeded("CNN", 8)),
           new KindOfRun(
               "LSTM on pictures", PICTURES, train("lstm --epochs 2"), succeeded("LSTM", 2)),
+          new KindOfRun("chosen by the master", TABLE, train("--epochs 2"), succeeded("MLP", 2)),
+          new KindOfRun(
+              "hashed texts", TinyDataset.TEXTS, train("mlp --epochs 2"), succeeded("MLP", 2)),
+          new KindOfRun(
+              WITH_ENCODER, PICTURES, train("--encoder resnet18 --epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               "failed",
               TABLE,

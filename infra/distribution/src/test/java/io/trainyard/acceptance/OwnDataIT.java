@@ -101,7 +101,7 @@ class OwnDataIT {
         .contains("words    sex (male, female)")
         .contains("Columns left out: id (it counts the rows), name (")
         .contains("passengers is stored with the id ")
-        .contains("`trainyard train mlp --dataset passengers`");
+        .contains("`trainyard train --dataset passengers`");
     assertThat(trained.exitCode()).as(trained.err()).isZero();
     assertThat(trained.out())
         .contains("MLP on passengers, ")

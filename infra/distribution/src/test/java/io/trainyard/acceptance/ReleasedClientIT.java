@@ -1,8 +1,10 @@
 package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -33,6 +35,10 @@ class ReleasedClientIT {
     client = ReleasedClient.compile(RELEASED, sources);
     cluster = TestCluster.shared();
     for (KindOfRun kind : KindOfRun.ALL) {
+      if (kind.name().equals(KindOfRun.WITH_ENCODER)
+          && !RealWeights.fetch(cluster, Encoder.RESNET18)) {
+        continue;
+      }
       String dataset = kind.dataset().storeIn(cluster, folder);
       RUN_IDS.put(kind.name(), kind.creation().create(cluster, dataset));
     }
@@ -136,6 +142,7 @@ class ReleasedClientIT {
   }
 
   private static JsonNode seenRun(String kind) {
+    assumeTrue(RUN_IDS.containsKey(kind), "The run needs weights, which cannot be fetched.");
     return seen.path("runs").required(String.valueOf(RUN_IDS.get(kind)));
   }
 }

@@ -26,6 +26,10 @@ record TinyDataset(String name, Content content, List<String> options) {
   static final TinyDataset PICTURES =
       new TinyDataset("tiny-pictures", TinyDataset::writePictures, List.of());
 
+  /** 60 sentences: praise and complaints. */
+  static final TinyDataset TEXTS =
+      new TinyDataset("tiny-texts", TinyDataset::writeTexts, List.of("--label", "mood"));
+
   interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;
@@ -52,6 +56,20 @@ record TinyDataset(String name, Content content, List<String> options) {
       table.append("red,").append(140 + random.nextInt(4000) / 100.0).append(",apple\n");
     }
     return Files.writeString(folder.resolve("fruits.csv"), table);
+  }
+
+  private static Path writeTexts(Path folder) throws IOException {
+    List<String> things = List.of("film", "book", "hotel", "dinner", "concert", "journey");
+    List<String> good = List.of("wonderful", "excellent", "a great joy", "delightful", "superb");
+    List<String> bad = List.of("terrible", "awful", "a waste of time", "dreadful", "miserable");
+    StringBuilder table = new StringBuilder("review,mood\n");
+    for (String thing : things) {
+      good.forEach(
+          word -> table.append("I think that the %s was %s,happy\n".formatted(thing, word)));
+      bad.forEach(
+          word -> table.append("I think that the %s was %s,angry\n".formatted(thing, word)));
+    }
+    return Files.writeString(folder.resolve("reviews.csv"), table);
   }
 
   private static Path writePictures(Path folder) throws IOException {

@@ -60,11 +60,6 @@ class DatasetAddCommandTest {
           bodies.add(new String(body, StandardCharsets.UTF_8));
           CommandTestCluster.json(exchange, 201, STORED);
         });
-    cluster.on(
-        "/api/v1/datasets/d1/defaults",
-        exchange ->
-            CommandTestCluster.json(
-                exchange, 200, Json.tree(Golden.answer(Route.DATASET_DEFAULTS).orElseThrow())));
   }
 
   private static StagedUpload faulty() throws IOException {
@@ -96,53 +91,14 @@ class DatasetAddCommandTest {
   }
 
   @Test
-  void wrapsLongLinesInATerminalButNotTheCommandsInThem() throws IOException {
+  void wrapsLongLinesInATerminal() throws IOException {
     answers(good());
-    cluster.on("/api/v1/datasets/d1", photos());
 
     assertThat(cluster.runInTerminal(80, "dataset", "add", "" + table)).as(cluster.err()).isZero();
 
     assertThat(cluster.out().replace("\u001b[K", "").lines())
         .allMatch(line -> line.length() <= 80)
-        .endsWith(
-            "For a small set of photos, also try",
-            "  `--shift 0.1 --rotation 10 --zoom 0.1 --mirror true`.");
-  }
-
-  @Test
-  void suggestsAugmentationForFewPhotos() throws IOException {
-    answers(good());
-    cluster.on("/api/v1/datasets/d1", photos());
-
-    assertThat(cluster.run("dataset", "add", "" + table)).as(cluster.err()).isZero();
-
-    assertThat(cluster.lines())
-        .endsWith(
-            "Train on it with `trainyard train mlp --dataset iris`.",
-            "For a small set of photos, also try `--shift 0.1 --rotation 10 --zoom 0.1 --mirror"
-                + " true`.");
-  }
-
-  private static DatasetView photos() {
-    return new DatasetView(
-        "d1",
-        "iris",
-        "upload",
-        false,
-        CommandTestCluster.NOW,
-        List.of(64, 64, 3),
-        3,
-        List.of("a", "b", "c"),
-        240,
-        30,
-        30,
-        1,
-        1,
-        1,
-        1,
-        List.of(),
-        null,
-        null);
+        .endsWith("  upload; time: 0.3 s.", "Train on it with `trainyard train --dataset iris`.");
   }
 
   @Test
@@ -156,12 +112,13 @@ class DatasetAddCommandTest {
     assertThat(exit).as(cluster.err()).isZero();
     assertThat(cluster.lines())
         .containsExactly(
+            "Starting the default local cluster ...",
             "items    149 of 2 numbers, one in six becomes a test item",
             "classes  3 in species: setosa 50, versicolor 50, virginica 49",
             "iris is stored with the id d1.",
             "149 items in 3 chunks, 1.5 kB uncompressed, 1.4 kB stored, one copy; source: upload;"
                 + " time: 0.3 s.",
-            "Train on it with `trainyard train mlp --dataset iris`.");
+            "Train on it with `trainyard train --dataset iris`.");
     assertThat(bodies.get(0))
         .contains("name=\"name\"\r\n\r\niris\r\n")
         .contains("name=\"label\"\r\n\r\n2\r\n")

@@ -11,6 +11,7 @@ import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchAction;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchServiceTest {
   private final InMemoryJournal journal = new InMemoryJournal();
@@ -200,5 +203,26 @@ class SearchServiceTest {
 
   private TrainyardException refusal(SearchRequest request, @Nullable String key) {
     return catchThrowableOfType(TrainyardException.class, () -> searches.submit(request, key));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "dropout | 0,0.5 | MLP | dinov2-small",
+        "encoder | resnet18,dinov2-small | MLP |",
+        "zoom | 0,0.1 | CNN |"
+      })
+  void theMasterChoosesWhatTheVariedSettingsAllow(
+      String key, String range, ModelType model, @Nullable String encoder) {
+    datasets.itemShape = List.of(64, 64, 3);
+
+    SearchView search =
+        searches.submit(
+            new SearchRequest("Auto", Map.of(key, range), null, null, null, null), null);
+
+    assertThat(search.model()).isEqualTo(model);
+    assertThat(search.encoder()).isEqualTo(encoder);
+    assertThat(search.choice()).isNotNull();
   }
 }

@@ -210,4 +210,19 @@ class SubmissionServiceTest {
   private String name(String runId) {
     return String.valueOf(journal.scenario.run(runId).annotations().name());
   }
+
+  @Test
+  void aKeyGivesTheSameRunAlthoughTheChoiceHasChanged() {
+    datasets.itemShape = List.of(224, 224, 3);
+    String first = submissions.submit(null, TaskRequest.DEFAULTS, "key").runId();
+    means.offline = true;
+
+    assertThat(submissions.submit(null, TaskRequest.DEFAULTS, "key").runId()).isEqualTo(first);
+    String second = submissions.submit(null, TaskRequest.DEFAULTS, "other").runId();
+    assertThat(journal.scenario.run(first).spec().model()).isEqualTo(ModelType.MLP);
+    assertThat(journal.scenario.run(first).spec().choice()).isNotNull();
+    assertThat(journal.scenario.run(second).spec().model()).isEqualTo(ModelType.CNN);
+    assertThatThrownBy(() -> submit(ModelType.MLP, TaskRequest.DEFAULTS))
+        .hasMessageContaining("already made run");
+  }
 }

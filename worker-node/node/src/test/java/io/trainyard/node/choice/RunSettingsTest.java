@@ -1,0 +1,188 @@
+package io.trainyard.node.choice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RunSettingsTest {
+  private static final TrainingData PHOTOS = ExampleData.pictures(150, 224, 3);
+
+  private final FakeMeans cluster = new FakeMeans();
+
+  private RunSpec run(@Nullable ModelType model, TrainingData data, Map<String, Object> given) {
+    TaskRequest request =
+        new TaskRequest("data", null, null, null, null, null, null, null, null, given);
+    RunSpec spec = cluster.settings().complete(model, request, GivenSettings.of(request), data);
+    DatasetCompatibility.check(spec, data);
+    return spec;
+  }
+
+  private RunSpec chosen(TrainingData data) {
+    return run(null, data, Map.of());
+  }
+
+  private static String kind(RunSpec spec) {
+    return Encoder.of(spec.hyperparameters()).map(Encoder::key).orElse(spec.model().name());
+  }
+
+  private static String reason(RunSpec spec) {
+    return Objects.requireNonNull(spec.choice()).reason();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "150, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS",
+    "2000, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_MINUTES",
+    "20000, 224, 3, resnet18, CHOSE_FAST_ENCODER ENCODING_MINUTES",
+    "150, 64, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS PICTURES_SMALL_FOR_ENCODER",
+    "150, 224, 1, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS CNN_MAY_BE_BETTER",
+    "60000, 32, 3, CNN, CHOSE_FOR_PLAIN_PICTURES",
+    "10000, 96, 1, CNN, CHOSE_FOR_PLAIN_PICTURES",
+    "150, 16, 1, CNN, CHOSE_FOR_OTHER_ITEMS",
+    "150, 8, 1, MLP, CHOSE_FOR_OTHER_ITEMS",
+    "150, 64, 5, CNN, CHOSE_FOR_OTHER_ITEMS"
+  })
+  void choosesForPicturesByTheirNumberAndKind(
+      long items, int side, int channels, String kind, String codes) {
+    RunSpec spec = chosen(ExampleData.pictures(items, side, channels));
+
+    assertThat(kind(spec)).isEqualTo(kind);
+    assertThat(Objects.requireNonNull(spec.choice()).codedReasons())
+        .extracting(CodedReason::code)
+        .containsExactly(codes.split(" ", -1));
+  }
+
+  @Test
+  void drawingsGetTheCnnAndPlainTablesTheMlp() {
+    assertThat(kind(chosen(ExampleData.drawings(100)))).isEqualTo("CNN");
+    assertThat(reason(chosen(ExampleData.table(100))))
+        .isEqualTo("Chose the MLP, because the dataset is a table.");
+  }
+
+  @Test
+  void oneColumnInAnotherLanguageNeedsTheMultilingualEncoder() {
+    assertThat(kind(chosen(ExampleData.table(100, true)))).isEqualTo("minilm");
+    assertThat(kind(chosen(ExampleData.table(100, true, false)))).isEqualTo("multilingual-minilm");
+  }
+
+  @Test
+  void busyWorkersChangeTheTimeButNotTheEncoder() {
+    TrainingData photos = ExampleData.pictures(2000, 224, 3);
+    assertThat(reason(chosen(photos))).contains("2,000 items takes about 4 minutes");
+
+    cluster.freeWorkers = 0;
+    assertThat(reason(chosen(photos))).contains("dinov2-small").contains("about 8 minutes");
+
+    cluster.workers = 1;
+    assertThat(kind(chosen(photos))).isEqualTo("resnet18");
+  }
+
+  @Test
+  void withoutWeightsARunLearnsFromScratchAndSaysWhy() {
+    cluster.offline = true;
+
+    assertThat(reason(chosen(PHOTOS)))
+        .startsWith("Chose the CNN from scratch")
+        .endsWith("No dinov2-small.");
+    assertThat(kind(chosen(ExampleData.table(100, true)))).isEqualTo("MLP");
+  }
+
+  @Test
+  void withoutANetworkAStoredEncoderOfTheSameKindIsUsed() {
+    cluster.offline = true;
+    cluster.stored.addAll(List.of(Encoder.RESNET18, Encoder.MINILM));
+
+    assertThat(kind(chosen(PHOTOS))).isEqualTo("resnet18");
+    assertThat(kind(chosen(ExampleData.table(100, false))))
+        .as("minilm knows only English")
+        .isEqualTo("MLP");
+  }
+
+  @Test
+  void settingsThatNeedPixelsLeadToTheCnn() {
+    assertThat(kind(run(null, PHOTOS, Map.of("filters", List.of(8, 8, 8, 8))))).isEqualTo("CNN");
+    assertThat(kind(run(null, PHOTOS, Map.of("mirror", true)))).isEqualTo("CNN");
+    assertThat(kind(run(null, PHOTOS, Map.of("encoder", "none")))).isEqualTo("CNN");
+    assertThat(kind(run(null, PHOTOS, Map.of("mirror", false)))).isEqualTo("dinov2-small");
+  }
+
+  @Test
+  void givenSettingsWinOverThoseOfTheChoice() {
+    RunSpec spec =
+        run(null, ExampleData.drawings(100), Map.of("encoder", "resnet18", "units", List.of(7)));
+
+    assertThat(kind(spec)).isEqualTo("resnet18");
+    assertThat(spec.hyperparameters().additional()).containsEntry("units", List.of(7));
+    assertThat(reason(spec)).endsWith("`trainyard train cnn` may be better.");
+  }
+
+  @Test
+  void aGivenModelTypeGetsAnEncoderOnlyOnRequest() {
+    RunSpec plain = run(ModelType.MLP, ExampleData.pictures(150, 32, 3), Map.of());
+    RunSpec head = run(ModelType.MLP, PHOTOS, Map.of("encoder", "resnet18"));
+
+    assertThat(kind(plain)).isEqualTo("MLP");
+    assertThat(head.choice()).isNull();
+    assertThat(head.hyperparameters().epochs())
+        .isEqualTo(PHOTOS.defaults(Encoder.RESNET18).epochs());
+    assertThat(head.hyperparameters().get(HyperparameterCatalog.UNITS, ModelType.MLP))
+        .isEqualTo(
+            PHOTOS.defaults(Encoder.RESNET18).get(HyperparameterCatalog.UNITS, ModelType.MLP));
+  }
+
+  @Test
+  void hashedWordsGetTheDefaultsOfAHead() {
+    TrainingData texts = ExampleData.table(100, true);
+    Hyperparameters hashed = run(ModelType.MLP, texts, Map.of()).hyperparameters();
+
+    assertThat(hashed).isEqualTo(run(null, texts, Map.of("encoder", "none")).hyperparameters());
+    assertThat(chosen(texts).hyperparameters().additional())
+        .containsAllEntriesOf(hashed.additional())
+        .hasSize(hashed.additional().size() + 1);
+  }
+
+  @Test
+  void anEncoderThatDoesNotFitIsRefusedWithThoseThatDo() {
+    assertThatThrownBy(() -> run(null, PHOTOS, Map.of("encoder", "minilm")))
+        .hasMessage(
+            "The encoder minilm takes texts, and this dataset has none. Use dinov2-small or resnet18.");
+    assertThatThrownBy(
+            () -> run(ModelType.MLP, ExampleData.table(100), Map.of("encoder", "resnet18")))
+        .hasMessageEndingWith("Train without an encoder.");
+  }
+
+  @Test
+  void augmentationWithAnEncoderIsRefused() {
+    assertThatThrownBy(() -> run(null, PHOTOS, Map.of("encoder", "resnet18", "zoom", 0.1)))
+        .hasMessageStartingWith("zoom changes the pictures")
+        .hasMessageEndingWith("Leave it out, or train a CNN.");
+  }
+
+  @Test
+  void theRecommendationIsWhatARunWithoutATypeGets() {
+    Recommendation offered =
+        Objects.requireNonNull(cluster.settings().defaults(PHOTOS).recommended());
+
+    assertThat(offered.choice()).isEqualTo(chosen(PHOTOS).choice());
+    assertThat(
+            TaskRequest.DEFAULTS
+                .toSpec(offered.model(), offered.hyperparameters())
+                .hyperparameters())
+        .isEqualTo(chosen(PHOTOS).hyperparameters());
+  }
+}
