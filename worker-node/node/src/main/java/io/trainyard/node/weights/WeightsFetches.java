@@ -100,9 +100,10 @@ final class WeightsFetches implements WeightsReadiness {
   }
 
   private static boolean isOutdated(Latest last, String runId) {
-    return last.fetch().status() instanceof Status.Failed failed && failed.cause() != Cause.OUTAGE
-        ? !last.waitingRuns().contains(runId)
-        : last.fetch().endedBefore(RECHECK_INTERVAL);
+    if (last.fetch().status() instanceof Status.Failed failed && failed.cause() != Cause.OUTAGE) {
+      return !last.waitingRuns().contains(runId);
+    }
+    return last.fetch().endedBefore(RECHECK_INTERVAL);
   }
 
   private static StateExplanation explain(Encoder encoder, Status status) {
