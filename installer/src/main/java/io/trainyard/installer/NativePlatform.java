@@ -25,7 +25,7 @@ record NativePlatform(Os system, Cpu cpu) {
   }
 
   enum Cpu {
-    X86_64("x86[_-]64|amd64"),
+    X86_64("x86[_-]64|amd64|x64"),
     ARM_64("aarch_?64|arm64"),
     OTHER(
         "arm|armel|armv\\d|i?386|x86(?![_-]64)|loongarch64|mips\\w*|ppc\\w*|riscv64|s390x|sparc\\w*");
@@ -40,11 +40,18 @@ record NativePlatform(Os system, Cpu cpu) {
   private static final Pattern NATIVE =
       Pattern.compile(".*(\\.(so|dll|dylib|jnilib|a|exe)|\\.so\\.\\d+|/?redis-server-[^/]*)");
 
+  private static final Pattern DEBUG_SYMBOLS = Pattern.compile(".*(\\.dSYM/.*|\\.pdb)");
+
   static NativePlatform ofThisMachine() {
     String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     String arch = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
     Os system = name.contains("mac") ? Os.MAC : name.contains("windows") ? Os.WINDOWS : Os.LINUX;
     return new NativePlatform(system, arch.matches(Cpu.ARM_64.names) ? Cpu.ARM_64 : Cpu.X86_64);
+  }
+
+  /** Whether a jar entry is of no use on this platform. */
+  boolean isUseless(String entry) {
+    return isForOtherPlatform(entry) || DEBUG_SYMBOLS.matcher(entry).matches();
   }
 
   /** Whether a jar entry is native code for another platform. */

@@ -12,8 +12,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Removes the native code of other platforms from a jar. Stores large libraries uncompressed,
- * because the package compresses them better: to half the size.
+ * Removes the native code of other platforms and debug symbols from a jar. Stores large libraries
+ * uncompressed, because the package compresses them better: to half the size.
  */
 record SlimJar(Path jar, NativePlatform platform) {
   private static final long LARGE_BYTES = 8_000_000;
@@ -23,13 +23,13 @@ record SlimJar(Path jar, NativePlatform platform) {
     Path slim = jar.resolveSibling(jar.getFileName() + ".slim");
     try (ZipFile source = new ZipFile(jar.toFile())) {
       List<? extends ZipEntry> entries = Collections.list(source.entries());
-      if (entries.stream().noneMatch(e -> isLarge(e) || platform.isForOtherPlatform(e.getName()))) {
+      if (entries.stream().noneMatch(e -> isLarge(e) || platform.isUseless(e.getName()))) {
         return;
       }
       try (OutputStream file = Files.newOutputStream(slim);
           ZipOutputStream target = new ZipOutputStream(file)) {
         for (ZipEntry entry : entries) {
-          if (!platform.isForOtherPlatform(entry.getName())) {
+          if (!platform.isUseless(entry.getName())) {
             copy(source, entry, target);
           }
         }

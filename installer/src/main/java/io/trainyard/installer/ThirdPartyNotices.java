@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
 final class ThirdPartyNotices {
   private static final Pattern FILE =
       Pattern.compile(
-          "(?i)(.*/)?(licen[cs]e|notice|copying|copyright)([-_.][^/]*)?(?<!\\.class|\\.html)");
+          "(?i)(.*/)?(licen[cs]e|notice|thirdpartynotices|copying|copyright)([-_.][^/]*)?(?<!\\.class|\\.html)");
   private static final String SEPARATOR = "\n" + "=".repeat(100) + "\n";
 
   /** The jars that contain each text. */

@@ -22,11 +22,14 @@ class NativePlatformTest {
         "redis-server-6.2.6-v5-linux-amd64",
         "org/bytedeco/openblas/linux-x86_64/libgcc_s.so.1",
         "libprism_sw.so",
+        "ai/onnxruntime/native/linux-x64/libonnxruntime.so",
+        "native/lib/linux-x86_64/cpu/libtokenizers.so",
+        "native/lib/tokenizers.properties",
         "com/sun/jna/platform/mac/Carbon.class",
         "images/windows/arm.png"
       })
   void keepsNativeCodeForThisPlatformAndOtherFiles(String entry) {
-    assertThat(linux.isForOtherPlatform(entry)).isFalse();
+    assertThat(linux.isUseless(entry)).isFalse();
   }
 
   @ParameterizedTest
@@ -45,6 +48,18 @@ class NativePlatformTest {
       })
   void removesNativeCodeForOtherPlatforms(String entry) {
     assertThat(linux.isForOtherPlatform(entry)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ai/onnxruntime/native/osx-x64/libonnxruntime.dylib",
+        "ai/onnxruntime/native/osx-aarch64/libonnxruntime.dylib.dSYM/Contents/Info.plist",
+        "ai/onnxruntime/native/osx-aarch64/x.dylib.dSYM/Contents/Resources/DWARF/x.dylib",
+        "native/lib/win-x86_64/cpu/libstdc++-6.dll"
+      })
+  void removesDebugSymbolsAndTheCodeOfOtherProcessors(String entry) {
+    assertThat(mac.isUseless(entry)).isTrue();
   }
 
   @ParameterizedTest

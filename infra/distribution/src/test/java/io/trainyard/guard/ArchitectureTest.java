@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 /** Enforces the dependencies that docs/architecture.md allows between modules and packages. */
 @AnalyzeClasses(packages = "io.trainyard", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-  private static final String[] MATHS = {"org.deeplearning4j..", "org.nd4j..", "org.bytedeco.."};
+  private static final String[] MATHS = {
+    "org.deeplearning4j..", "org.nd4j..", "org.bytedeco..", "ai.onnxruntime..", "ai.djl.."
+  };
   private static final String[] NETWORK = {
     "org.apache.kafka..",
     "io.vertx..",

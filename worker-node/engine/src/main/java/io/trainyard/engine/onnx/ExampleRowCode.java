@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
@@ -58,9 +57,12 @@ final class ExampleRowCode {
     return number.contains(".") ? number : number + ".0";
   }
 
-  /** Three backticks would end the program in the README. */
+  /**
+   * Three backticks would end the program in the README. Not {@link Json#bytes}, which writes an
+   * emoji as two escapes that Python does not join.
+   */
   static String text(String value) {
-    return new String(Json.bytes(value), StandardCharsets.UTF_8).replace("`", "\\u0060");
+    return Json.text(value).replace("`", "\\u0060");
   }
 
   static String ascii(String source) {

@@ -31,9 +31,8 @@ public final class PublishedWeights implements WeightsSource {
   public static String python() {
     Path python =
         Path.of(setting("TRAINYARD_TEST_PYTHON", CACHE + "/pytorch-benchmark/bin/python"));
-    return Files.isExecutable(python)
-        ? python.toString()
-        : missing("needs " + python + ", which infra/pytorch-benchmark/check installs");
+    String reason = "needs " + python + ", which infra/pytorch-benchmark/check installs";
+    return (Files.isExecutable(python) ? python : missing(reason)).toString();
   }
 
   @Override
@@ -84,7 +83,7 @@ public final class PublishedWeights implements WeightsSource {
     }
   }
 
-  private static <T> T missing(String reason) {
+  private static Path missing(String reason) {
     if (System.getenv("TRAINYARD_TEST_REQUIRE_WEIGHTS") != null) {
       throw new AssertionError(reason);
     }

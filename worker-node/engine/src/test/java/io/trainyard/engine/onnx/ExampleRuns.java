@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,8 +73,11 @@ final class ExampleRuns {
 
   static byte[] run(Path folder, List<String> command) throws Exception {
     Path out = folder.resolve("out.txt");
+    ProcessBuilder program = new ProcessBuilder(command);
+    // Newer builds of ONNX Runtime for Python can report their use.
+    program.environment().putAll(Map.of("ORT_DISABLE_TELEMETRY", "1", "DJL_OFFLINE", "true"));
     Process process =
-        new ProcessBuilder(command)
+        program
             .directory(folder.toFile())
             .redirectOutput(out.toFile())
             .redirectError(folder.resolve("err.txt").toFile())
