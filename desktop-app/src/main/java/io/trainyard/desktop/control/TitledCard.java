@@ -9,12 +9,13 @@ import javafx.scene.text.TextAlignment;
 /** A framed part of a page with a title and a short note on the right. */
 public final class TitledCard extends VBox {
   private final HBox head = new HBox();
+  private final Label name = LabelFactory.of("", "card-title");
   private final Label note = LabelFactory.of("", "card-note");
 
   public TitledCard(String title, Node... content) {
     getStyleClass().add("card");
     head.getStyleClass().add("card-head");
-    Label name = LabelFactory.of(title, "card-title");
+    name.setText(title);
     // If there is not enough space, the note takes several lines.
     name.setMinWidth(Label.USE_PREF_SIZE);
     note.setWrapText(true);
@@ -22,6 +23,10 @@ public final class TitledCard extends VBox {
     head.getChildren().addAll(name, LabelFactory.spacer(), note);
     getChildren().add(head);
     getChildren().addAll(content);
+  }
+
+  public void setTitle(String title) {
+    name.setText(title);
   }
 
   public Label note() {

@@ -2,6 +2,7 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
@@ -68,7 +69,16 @@ public final class ReasonTexts {
   /** The problem of a service and its effect on runs; empty if the service is up. */
   public static String of(Translations texts, Health.Dependency service) {
     String sentence = service.why() == null ? "" : service.why();
-    List<CodedReason> coded = service.codedReasons();
+    return sentences(texts, service.codedReasons(), sentence);
+  }
+
+  /** What the master has chosen for a dataset, why, and how long encoding takes. */
+  public static String of(Translations texts, ModelChoice choice) {
+    return sentences(texts, choice.codedReasons(), choice.reason());
+  }
+
+  private static String sentences(
+      Translations texts, @Nullable List<CodedReason> coded, String sentence) {
     if (coded == null || coded.isEmpty()) {
       return sentence;
     }

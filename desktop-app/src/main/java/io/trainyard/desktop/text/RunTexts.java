@@ -1,6 +1,7 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
@@ -36,6 +37,16 @@ public final class RunTexts {
     return start + model.name().toLowerCase(Locale.ROOT) + "-" + shortId(runId);
   }
 
+  /** The model type and its encoder, such as "MLP · resnet18". */
+  public static String model(RunView run) {
+    return model(run.model(), Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null));
+  }
+
+  /** The same for the key of an encoder, which is null for a model from scratch. */
+  public static String model(ModelType type, @Nullable String encoder) {
+    return encoder == null ? type.name() : type.name() + " · " + encoder;
+  }
+
   public static String shortId(String id) {
     return id.length() <= SHORT_ID ? id : id.substring(0, SHORT_ID);
   }
@@ -50,8 +61,11 @@ public final class RunTexts {
     return texts.get("runs.request", command.replace("…", ""), name(run));
   }
 
+  /** The state, or the step by which the run prepares its training. */
   public String state(RunView run) {
-    return state(DisplayedState.of(run));
+    return PreparationProgress.of(run)
+        .map(now -> texts.get("state." + now.step().name().toLowerCase(Locale.ROOT)))
+        .orElseGet(() -> state(DisplayedState.of(run)));
   }
 
   public String state(DisplayedState state) {
@@ -66,8 +80,14 @@ public final class RunTexts {
     return texts.get("run.outcome." + outcome.toLowerCase(Locale.ROOT));
   }
 
-  /** The completed fraction of all iterations, from 0 to 1. */
+  /** The completed fraction of all iterations or of the step before them, from 0 to 1. */
   public static double progress(RunView run) {
+    return PreparationProgress.of(run)
+        .map(PreparationProgress::share)
+        .orElseGet(() -> trainingProgress(run));
+  }
+
+  private static double trainingProgress(RunView run) {
     RunProgress progress = run.progress();
     if (run.state() == RunState.SUCCEEDED) {
       return 1;
@@ -110,6 +130,10 @@ public final class RunTexts {
    * The remaining time at the average speed so far; empty while it is too early for an estimate.
    */
   public static Optional<Duration> remaining(RunView run, Instant now) {
+    Optional<PreparationProgress> preparation = PreparationProgress.of(run);
+    if (preparation.isPresent()) {
+      return preparation.map(PreparationProgress::left);
+    }
     Instant started = run.startedAt();
     double share = progress(run);
     if (run.state() != RunState.RUNNING || started == null || share < 0.02 || share >= 1) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.run.EncodingProgress;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.SampleRuns;
+import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,5 +73,26 @@ class RunTextsTest {
   private static AttemptView attempt(String outcome) {
     return new AttemptView(
         1, "w1", outcome, null, Instant.EPOCH, null, null, null, null, null, null);
+  }
+
+  @Test
+  void showsTheEncodingInPlaceOfTheIterations() {
+    RunProgress loading =
+        new RunProgress("a", 1, RunProgress.Phase.LOADING, 0, 5, 0, 0, null, null)
+            .withEncoding(new EncodingProgress(30, 120, 9L));
+    RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", loading));
+
+    assertThat(new RunTexts(new Translations(Language.ENGLISH)).state(run)).isEqualTo("Encoding");
+    assertThat(RunTexts.progress(run)).isEqualTo(0.25);
+    assertThat(RunTexts.remaining(run, Instant.EPOCH)).contains(Duration.ofSeconds(9));
+  }
+
+  @Test
+  void showsTheDownloadOfWeightsAsProgress() {
+    CodedReason reason = CodedReason.of(ReasonCode.WEIGHTS_DOWNLOADING, "dinov2-small", 44, 88);
+    RunView run = SampleRuns.run("a", RunState.QUEUED, json -> json.putPOJO("codedReason", reason));
+
+    assertThat(RunTexts.progress(run)).isEqualTo(0.5);
+    assertThat(ReasonTexts.of(new Translations(Language.GERMAN), run)).endsWith("44 von 88 MB");
   }
 }

@@ -5,6 +5,8 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,24 +18,32 @@ final class ColumnChoice {
   /** Options that lead to this preview, for an upload that another program has sent. */
   static UploadOptions of(UploadPreview preview) {
     Map<String, ColumnUse> uses = new TreeMap<>();
+    List<String> texts = new ArrayList<>();
     for (ColumnPreview column : preview.tableColumns()) {
-      if (column.use() != ColumnUse.CLASS) {
+      if (column.hasTexts()) {
+        texts.add(column.name());
+      } else if (column.use() != ColumnUse.CLASS) {
         uses.put(column.name(), column.use());
       }
     }
-    return copy(UploadOptions.NONE, classColumn(preview), uses);
+    return copy(UploadOptions.NONE, classColumn(preview), uses, texts);
   }
 
   static UploadOptions with(
-      UploadOptions options, UploadPreview preview, String column, ColumnUse use) {
+      UploadOptions options, UploadPreview preview, String column, ColumnRole role) {
     Map<String, ColumnUse> uses = new TreeMap<>(options.columnUses());
     uses.remove(column);
-    if (use == ColumnUse.CLASS) {
-      return copy(options, column, uses);
+    List<String> texts = new ArrayList<>(options.textColumns());
+    texts.remove(column);
+    if (role == ColumnRole.CLASS) {
+      return copy(options, column, uses, texts);
+    } else if (role == ColumnRole.TEXT) {
+      texts.add(column);
+    } else {
+      uses.put(column, ColumnUse.valueOf(role.name()));
     }
-    uses.put(column, use);
     boolean wasClass = column.equals(classColumn(preview));
-    return copy(options, wasClass ? null : options.label(), uses);
+    return copy(options, wasClass ? null : options.label(), uses, texts);
   }
 
   static @Nullable String classColumn(UploadPreview preview) {
@@ -45,7 +55,10 @@ final class ColumnChoice {
   }
 
   private static UploadOptions copy(
-      UploadOptions options, @Nullable String label, Map<String, ColumnUse> uses) {
+      UploadOptions options,
+      @Nullable String label,
+      Map<String, ColumnUse> uses,
+      List<String> texts) {
     Map<String, String> fields = options.fields();
     fields.remove("label");
     fields.remove("columnUses");
@@ -55,6 +68,7 @@ final class ColumnChoice {
     if (!uses.isEmpty()) {
       fields.put("columnUses", Json.text(uses));
     }
+    fields.put("textColumns", Json.text(texts));
     return UploadOptions.of(fields);
   }
 }

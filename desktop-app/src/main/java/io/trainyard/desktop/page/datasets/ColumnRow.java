@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   private final UploadPreviewViewModel viewModel;
   private final ColumnTexts texts;
   private final Label name = LabelFactory.strong("");
-  private final PrefixSelectionComboBox<ColumnUse> use = new PrefixSelectionComboBox<>();
+  private final PrefixSelectionComboBox<ColumnRole> use = new PrefixSelectionComboBox<>();
   private final Label values = LabelFactory.of("", "muted");
   private final Label gaps = LabelFactory.of("", "muted");
   private final Label note = LabelFactory.of("", "field-hint");
@@ -37,7 +36,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   ColumnRow(UploadPreviewViewModel viewModel, ColumnTexts texts) {
     this.viewModel = viewModel;
     this.texts = texts;
-    use.getItems().setAll(ColumnUse.values());
+    use.getItems().setAll(ColumnRole.values());
     use.setConverter(converter());
     use.setOnAction(event -> chosen());
     setWidth(name, NAME_WIDTH);
@@ -63,15 +62,15 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     label.setMaxWidth(width);
   }
 
-  private StringConverter<ColumnUse> converter() {
+  private StringConverter<ColumnRole> converter() {
     return new StringConverter<>() {
       @Override
-      public String toString(@Nullable ColumnUse one) {
+      public String toString(@Nullable ColumnRole one) {
         return one == null ? "" : texts.use(one);
       }
 
       @Override
-      public ColumnUse fromString(String text) {
+      public ColumnRole fromString(String text) {
         throw new UnsupportedOperationException("The use is selected from a list.");
       }
     };
@@ -80,8 +79,8 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   /** Also called when this cell shows another column, which changes nothing. */
   private void chosen() {
     ColumnPreview column = getItem();
-    ColumnUse wanted = use.getValue();
-    if (column != null && wanted != null && wanted != column.use()) {
+    ColumnRole wanted = use.getValue();
+    if (column != null && wanted != null && wanted != ColumnRole.of(column)) {
       viewModel.use(column, wanted);
     }
   }
@@ -95,7 +94,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     }
     name.setText(column.name());
     name.setTooltip(new Tooltip(column.name()));
-    use.setValue(column.use());
+    use.setValue(ColumnRole.of(column));
     use.setAccessibleText(texts.texts().get("datasets.useOf", column.name()));
     values.setText(texts.values(column));
     values.setTooltip(new Tooltip(values.getText()));

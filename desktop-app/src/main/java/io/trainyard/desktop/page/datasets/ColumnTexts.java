@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Locale;
@@ -10,7 +9,7 @@ import java.util.Objects;
 /** Texts about the columns of an uploaded table. Thread-safe. */
 record ColumnTexts(Translations texts) {
 
-  String use(ColumnUse use) {
+  String use(ColumnRole use) {
     return texts.get("datasets.use." + use.name().toLowerCase(Locale.ROOT));
   }
 
@@ -19,8 +18,8 @@ record ColumnTexts(Translations texts) {
     if (column.lowest() != null) {
       String highest = Objects.requireNonNullElse(column.highest(), column.lowest());
       return texts.get("datasets.range", column.lowest(), highest, column.example());
-    } else if (column.values().isEmpty()) {
-      return texts.get("datasets.example", column.example());
+    } else if (column.values().isEmpty() || column.hasTexts()) {
+      return texts.get("datasets.example", column.example().replaceAll("\\s+", " "));
     }
     String words = String.join(", ", column.values());
     int more = column.distinct() - column.values().size();

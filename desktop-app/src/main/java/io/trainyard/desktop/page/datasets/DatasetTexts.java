@@ -1,12 +1,14 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.TableInputTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,8 @@ record DatasetTexts(Translations texts) {
   String facts(DatasetEntry entry) {
     if (entry instanceof DatasetEntry.Stored dataset) {
       DatasetView view = dataset.view();
-      return facts(view.kind(), view.items(), view.itemShape(), view.classes());
+      return facts(
+          view.kind(), view.items(), view.itemShape(), view.textColumns().size(), view.classes());
     }
     if (entry instanceof DatasetEntry.Staged) {
       return texts.get("datasets.waits");
@@ -35,13 +38,20 @@ record DatasetTexts(Translations texts) {
   }
 
   String facts(UploadPreview preview) {
-    return facts(preview.kind(), preview.items(), preview.itemShape(), preview.balance().size());
+    int textColumns = (int) preview.tableColumns().stream().filter(ColumnPreview::hasTexts).count();
+    return facts(
+        preview.kind(),
+        preview.items(),
+        preview.itemShape(),
+        textColumns,
+        preview.balance().size());
   }
 
-  private String facts(String kind, long items, List<Integer> itemShape, int classes) {
+  private String facts(
+      String kind, long items, List<Integer> itemShape, int textColumns, int classes) {
     String shape =
         kind.equals(DatasetManifest.TABULAR_CLASSIFICATION)
-            ? texts.get("datasets.numbers", itemShape.get(0))
+            ? TableInputTexts.of(texts, itemShape.get(0), textColumns)
             : itemShape.stream().map(String::valueOf).collect(Collectors.joining(" \u00d7 "));
     return texts.get("datasets.facts", formats().integer(items), shape, classes);
   }

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -103,9 +102,9 @@ final class UploadPreviewViewModel {
   }
 
   /** Uses a column in another way. */
-  void use(ColumnPreview column, ColumnUse use) {
+  void use(ColumnPreview column, ColumnRole use) {
     StagedUpload now = upload.get().orElse(null);
-    if (now != null && !busy.get() && column.use() != use) {
+    if (now != null && !busy.get() && ColumnRole.of(column) != use) {
       UploadOptions before = options;
       UploadOptions next = ColumnChoice.with(options, now.preview(), column.name(), use);
       readAgain(now, next, column.name(), () -> earlier.push(before));

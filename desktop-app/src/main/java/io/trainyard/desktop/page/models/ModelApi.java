@@ -83,7 +83,7 @@ interface ModelApi {
       public void download(
           String modelId, ModelFormat format, Path target, TransferProgress progress) {
         switch (format) {
-          case DL4J -> client.get().models().download(modelId, target, progress);
+          case DL4J -> client.get().models().downloadWithEncoder(modelId, target, progress);
           case ONNX -> client.get().models().downloadOnnx(modelId, target, progress);
         }
       }

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -34,8 +33,6 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
   }
 
   private List<String> columns() {
-    return table().map(TablePreparation::inputs).orElse(List.of()).stream()
-        .map(InputColumn::name)
-        .toList();
+    return table().map(TablePreparation::learnedColumns).orElse(List.of());
   }
 }

@@ -1,8 +1,10 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A model that can predict: a finished one, or the newest checkpoint of an active run.
  *
  * @param name the name of the run, or a name made from model type and id
+ * @param encoder the key of its pretrained encoder; null if it has none
  * @param modelId the id of the model file; null during training
  * @param score on the test split; null during training
  * @param bytes size of the model file; 0 during training
@@ -30,6 +33,7 @@ record ModelRow(
     String runId,
     String name,
     ModelType kind,
+    @Nullable String encoder,
     String dataset,
     String datasetId,
     @Nullable String modelId,
@@ -46,6 +50,15 @@ record ModelRow(
 
   boolean learning() {
     return modelId == null;
+  }
+
+  /** The model type and its encoder. */
+  String kindText() {
+    return RunTexts.model(kind, encoder);
+  }
+
+  private static @Nullable String encoderOf(Hyperparameters settings) {
+    return Encoder.of(settings).map(Encoder::key).orElse(null);
   }
 
   /** Models in training, then finished ones, each newest first. */
@@ -69,6 +82,7 @@ record ModelRow(
         model.runId(),
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
         model.model(),
+        encoderOf(model.hyperparameters()),
         datasets.of(model.dataset(), model.datasetId()),
         model.datasetId(),
         model.id(),
@@ -87,6 +101,7 @@ record ModelRow(
         run.runId(),
         RunTexts.name(run),
         run.model(),
+        encoderOf(run.hyperparameters()),
         datasets.of(run),
         run.datasetId() == null ? "" : run.datasetId(),
         null,

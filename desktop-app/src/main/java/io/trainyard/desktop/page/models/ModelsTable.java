@@ -58,7 +58,7 @@ final class ModelsTable extends TableView<ModelRow> {
     showEmpty();
     getColumns().add(tryColumn());
     getColumns().add(column(texts.get("models.column.model"), 170, 140, ModelRow::name, "strong"));
-    getColumns().add(column(texts.get("models.column.kind"), 60, 60, row -> row.kind().name()));
+    getColumns().add(column(texts.get("models.column.kind"), 150, 60, ModelRow::kindText));
     getColumns().add(column(texts.get("models.column.dataset"), 170, 100, ModelRow::dataset));
     TableColumn<ModelRow, ModelRow> score = scoreColumn();
     getColumns().add(score);

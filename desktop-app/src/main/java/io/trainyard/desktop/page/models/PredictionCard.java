@@ -64,6 +64,7 @@ final class PredictionCard extends VBox {
     getChildren().addAll(head, description, verdict, body, source);
     prediction.row().addListener((row, before, now) -> showModel());
     prediction.state().addListener((property, before, now) -> showState());
+    prediction.pending().addListener((property, before, now) -> showState());
     prediction.details().addListener((property, before, now) -> showState());
     prediction.detailsFailure().addListener((property, before, now) -> showState());
     showModel();
@@ -76,8 +77,8 @@ final class PredictionCard extends VBox {
     Score score = row.score();
     description.setText(
         score == null
-            ? texts.get("models.learning", row.kind().name(), row.epoch(), row.epochs())
-            : texts.get("models.finished", row.kind().name(), tested(score)));
+            ? texts.get("models.learning", row.kindText(), row.epoch(), row.epochs())
+            : texts.get("models.finished", row.kindText(), tested(score)));
   }
 
   private String tested(Score score) {
@@ -99,7 +100,9 @@ final class PredictionCard extends VBox {
     explanation.setVisible(!showsBars);
     if (state instanceof PredictionState.Predicted result) {
       bars.show(result.prediction());
-      source.setText(sourceText(result.prediction()));
+      // Other models answer so quickly that the text would only flicker.
+      boolean outdated = hasEncoder() && prediction.pending().get();
+      source.setText(outdated ? texts.get("models.asking") : sourceText(result.prediction()));
     } else if (showsAccuracy) {
       bars.show(classes);
       source.setText(texts.get("models.accuracyByClass"));
@@ -132,8 +135,14 @@ final class PredictionCard extends VBox {
     if (state instanceof PredictionState.Failed failed) {
       return happened(failed.failure());
     }
-    return texts.get(
-        state instanceof PredictionState.Predicting ? "models.asking" : "models.nothingToAsk");
+    if (state instanceof PredictionState.Predicting) {
+      return texts.get(hasEncoder() ? "models.askingEncoder" : "models.asking");
+    }
+    return texts.get("models.nothingToAsk");
+  }
+
+  private boolean hasEncoder() {
+    return prediction.row().get().encoder() != null;
   }
 
   private String happened(Exception failure) {

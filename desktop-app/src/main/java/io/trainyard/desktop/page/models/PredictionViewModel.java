@@ -6,6 +6,8 @@ import io.trainyard.contract.model.Prediction;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.Optional;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ final class PredictionViewModel {
       new ReadOnlyObjectWrapper<>(Optional.empty());
   private final ReadOnlyObjectWrapper<Optional<DetailsFailure>> detailsFailure =
       new ReadOnlyObjectWrapper<>(Optional.empty());
-  private boolean requestPending;
+  private final ReadOnlyBooleanWrapper pending = new ReadOnlyBooleanWrapper();
   private @Nullable ModelQuestion nextQuestion;
   private @Nullable ModelQuestion question;
 
@@ -43,6 +45,11 @@ final class PredictionViewModel {
 
   ReadOnlyObjectProperty<PredictionState> state() {
     return state.getReadOnlyProperty();
+  }
+
+  /** Whether an answer is awaited; the state may still have the one before. */
+  ReadOnlyBooleanProperty pending() {
+    return pending.getReadOnlyProperty();
   }
 
   /** The inputs of the model and its accuracy for each class, once loaded. */
@@ -110,11 +117,11 @@ final class PredictionViewModel {
 
   void ask(ModelQuestion newest) {
     question = newest;
-    if (requestPending) {
+    if (pending.get()) {
       nextQuestion = newest;
       return;
     }
-    requestPending = true;
+    pending.set(true);
     if (!(state.get() instanceof PredictionState.Predicted)) {
       state.set(new PredictionState.Predicting());
     }
@@ -141,7 +148,7 @@ final class PredictionViewModel {
   }
 
   private void finish(PredictionState result) {
-    requestPending = false;
+    pending.set(false);
     if (question == null) {
       return;
     }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,13 +10,17 @@ import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input for one column: a text field for numbers and dates, a choice for words. It may stay
- * empty.
+ * The input for one column: a text field for numbers and dates, a choice for words, a box for
+ * sentences. It may stay empty.
  */
 final class RowField {
   /** Opposite words, as tables contain them. */
@@ -34,7 +39,10 @@ final class RowField {
           List.of("sí", "no"),
           List.of("1", "0"));
 
-  private final InputColumn input;
+  private static final int TEXT_ROWS = 5;
+
+  private final String name;
+  private final String example;
   private final String empty;
   private final Control control;
 
@@ -44,13 +52,39 @@ final class RowField {
    * @param onChange called after each change by the user
    */
   RowField(InputColumn input, Translations texts, Runnable onChange) {
-    this.input = input;
+    this.name = input.name();
+    this.example = input.example();
     this.empty = texts.get("models.row.empty");
     List<String> words = words(input);
     this.control = words.isEmpty() ? textField(onChange) : choice(words, onChange);
     control.setAccessibleText(input.name());
     control.setMaxWidth(Double.MAX_VALUE);
     showExample();
+  }
+
+  /** Creates the box for a column of sentences, with its example. */
+  RowField(TextColumn column, Runnable onChange) {
+    this.name = column.name();
+    this.example = column.example();
+    this.empty = "";
+    TextArea box = new TextArea(example);
+    box.setWrapText(true);
+    box.setPrefRowCount(TEXT_ROWS);
+    box.setPrefColumnCount(0);
+    box.setAccessibleText(name);
+    box.textProperty().addListener((o, before, now) -> onChange.run());
+    box.addEventFilter(KeyEvent.KEY_PRESSED, event -> leaveOnTab(box, event));
+    this.control = box;
+  }
+
+  /** A text area keeps the Tab key for itself, and passes the focus on only with Ctrl. */
+  private static void leaveOnTab(TextArea box, KeyEvent event) {
+    if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
+      event.consume();
+      box.fireEvent(
+          new KeyEvent(
+              KeyEvent.KEY_PRESSED, "", "", KeyCode.TAB, event.isShiftDown(), true, false, false));
+    }
   }
 
   /** The words to choose from; empty for a text field. */
@@ -93,11 +127,11 @@ final class RowField {
   }
 
   String name() {
-    return input.name();
+    return name;
   }
 
   void showExample() {
-    show(input.example());
+    show(example);
   }
 
   void clear() {
@@ -105,7 +139,7 @@ final class RowField {
   }
 
   private void show(String value) {
-    if (control instanceof TextField field) {
+    if (control instanceof TextInputControl field) {
       field.setText(value);
     } else if (control instanceof ComboBox<?> choice) {
       @SuppressWarnings("unchecked") // choice() creates it.
@@ -117,7 +151,7 @@ final class RowField {
   /** The cell as typed or chosen; null if it is empty. */
   @Nullable String value() {
     String value =
-        control instanceof TextField field
+        control instanceof TextInputControl field
             ? field.getText().strip()
             : String.valueOf(((ComboBox<?>) control).getValue());
     return value.isEmpty() || value.equals(empty) ? null : value;

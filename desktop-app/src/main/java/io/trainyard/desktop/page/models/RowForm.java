@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
@@ -80,17 +81,28 @@ final class RowForm {
   /** Shows the columns and asks about their example. */
   void show(TablePreparation table) {
     grid.getChildren().clear();
+    card.setTitle(texts.get(table.inputs().isEmpty() ? "models.text" : "models.row"));
     fields.clear();
+    table.texts().forEach(this::addText);
     for (InputColumn input : table.inputs()) {
       RowField field = new RowField(input, texts, pause::playFromStart);
       Label name = LabelFactory.of(input.name(), "field-label");
       name.setLabelFor(field.control());
       name.setTooltip(new Tooltip(input.name()));
-      grid.addRow(fields.size(), name, field.control());
+      grid.addRow(grid.getRowCount(), name, field.control());
       fields.add(field);
     }
     pause.stop();
     ask();
+  }
+
+  /** Sentences get the whole width, below their name. */
+  private void addText(TextColumn column) {
+    RowField field = new RowField(column, pause::playFromStart);
+    Label name = LabelFactory.of(column.name(), "field-label");
+    name.setLabelFor(field.control());
+    grid.add(new VBox(4, name, field.control()), 0, grid.getRowCount(), 2, 1);
+    fields.add(field);
   }
 
   private void ask() {

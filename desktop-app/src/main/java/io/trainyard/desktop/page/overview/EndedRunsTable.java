@@ -9,6 +9,7 @@ import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.page.runs.RunEntryTexts;
 import io.trainyard.desktop.page.runs.RunGroup;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
@@ -86,7 +87,7 @@ final class EndedRunsTable {
 
     Instant now = context.clock().instant();
     grid.add(name(entry), 0, row);
-    grid.add(whole(new Label(run.model().name())), 1, row);
+    grid.add(whole(new Label(RunTexts.model(run))), 1, row);
     String dataset = context.connection().snapshot().get().datasets().of(run);
     grid.add(new Label(dataset), 2, row);
 

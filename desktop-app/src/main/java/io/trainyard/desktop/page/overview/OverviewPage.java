@@ -125,7 +125,7 @@ public final class OverviewPage implements Page {
     number.setMinWidth(22);
     HBox name =
         LabelFactory.line(
-            6, LabelFactory.strong(RunTexts.name(run)), LabelFactory.caption(run.model().name()));
+            6, LabelFactory.strong(RunTexts.name(run)), LabelFactory.caption(RunTexts.model(run)));
     name.setMinWidth(180);
     name.setPrefWidth(220);
     String reason = ReasonTexts.of(texts, run);

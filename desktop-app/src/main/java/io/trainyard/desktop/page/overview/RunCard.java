@@ -28,6 +28,9 @@ final class RunCard extends VBox {
   private static final double CURVE_HEIGHT = 36;
   private static final double FIGURE_WIDTH = 61;
 
+  /** In a narrow card, the encoder is cut off but not the model type. */
+  private static final double TYPE_WIDTH = 36;
+
   private final PageContext context;
   private final Translations texts;
   private final LatestRunMetrics metrics = new LatestRunMetrics();
@@ -58,8 +61,8 @@ final class RunCard extends VBox {
     getStyleClass().addAll("card", "pickable");
     ModelTypeColour.mark(this, run.model());
     name.setMinWidth(40);
-    Label model = LabelFactory.caption(run.model().name());
-    model.setMinWidth(Label.USE_PREF_SIZE);
+    Label model = LabelFactory.caption(RunTexts.model(run));
+    model.setMinWidth(TYPE_WIDTH);
     HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
     curve.setPrefHeight(CURVE_HEIGHT);
     curve.setMinHeight(CURVE_HEIGHT);

@@ -6,6 +6,7 @@ import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.text.PreparationProgress;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -78,7 +79,8 @@ final class QueuedRunView extends HBox {
     place.show(texts.get("run.figure.of", at, queued));
     // A paused run waits for no other.
     others.setVisible(at > 0);
-    reason.setText(ReasonTexts.sentence(texts, run));
+    // The card above shows the download of weights.
+    reason.setText(PreparationProgress.of(run).isPresent() ? "" : ReasonTexts.sentence(texts, run));
     List<RunView> first =
         Stream.concat(
                 all.stream().filter(QueuedRunView::isTraining),

@@ -4,15 +4,18 @@ import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ final class RunDetailsCard {
   private final PageContext context;
   private final Translations texts;
   private final FlowPane configuration = new FlowPane(48, 9);
+  private final Label modelChoice = LabelFactory.wrapped("", "muted");
   private final VBox attempts = new VBox();
   private final LogCard log;
   private final ConfusionView confusion;
@@ -61,7 +65,8 @@ final class RunDetailsCard {
     this.classAccuracy = new ClassAccuracyView(texts);
     CardTabs choice = new CardTabs();
     this.card = new PanelCard(choice);
-    Node settings = scrolled(configuration);
+    Node settings = scrolled(new VBox(12, modelChoice, configuration));
+    modelChoice.managedProperty().bind(modelChoice.textProperty().isNotEmpty());
     Node attemptsPane = scrolled(attempts);
     choice.add(texts.get("run.log"), () -> show(log.lines(), log.tools()));
     choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
@@ -106,6 +111,8 @@ final class RunDetailsCard {
   void show(RunView run) {
     log.setLive(!run.state().isTerminal());
     configuration.getChildren().setAll(facts(run).stream().map(this::row).toList());
+    ModelChoice why = run.choice();
+    modelChoice.setText(why == null ? "" : ReasonTexts.of(texts, why));
     confusion.show(run);
     attempts.getChildren().setAll(attemptRows(run));
   }
@@ -114,7 +121,7 @@ final class RunDetailsCard {
     LocalFormats formats = texts.formats();
     List<Fact> facts = new ArrayList<>();
     String dataset = context.connection().snapshot().get().datasets().of(run);
-    fact(facts, "model", run.model().name());
+    fact(facts, "model", RunTexts.model(run));
     fact(facts, "dataset", dataset);
     HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
     WorkerFacts workers = new WorkerFacts(texts, run);

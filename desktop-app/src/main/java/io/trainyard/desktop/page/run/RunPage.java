@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
@@ -60,6 +61,8 @@ public final class RunPage implements SelectedRunsPage {
   /** Keeps exported charts sharp in print and on high-resolution screens. */
   private static final double EXPORT_SCALE = 2;
 
+  private static final String WITHOUT_WEIGHTS = "WEIGHTS_UNAVAILABLE";
+
   private final PageContext context;
   private final Translations texts;
   private final RunViewModel viewModel;
@@ -70,6 +73,7 @@ public final class RunPage implements SelectedRunsPage {
   private final LogCard log;
   private final RunDetailsCard details;
   private final QueuedRunView queued;
+  private final PreparationCard preparation;
   private final RunStatePill pill;
   private final ConfirmationBar confirmationBar;
   private final VBox verdict = new VBox();
@@ -89,6 +93,7 @@ public final class RunPage implements SelectedRunsPage {
     this.log = LogCard.ofRun(texts, context.tasks());
     this.details = new RunDetailsCard(context, log);
     this.queued = new QueuedRunView(texts);
+    this.preparation = new PreparationCard(texts);
     this.pill = new RunStatePill(texts);
     this.confirmationBar = new ConfirmationBar(texts);
     build();
@@ -109,7 +114,8 @@ public final class RunPage implements SelectedRunsPage {
     page.getStyleClass().add("run-page");
     verdict.managedProperty().bind(verdict.visibleProperty());
     verdict.setVisible(false);
-    page.getChildren().addAll(confirmationBar, figures, verdict, queued, charts, details.card());
+    page.getChildren()
+        .addAll(confirmationBar, preparation, figures, verdict, queued, charts, details.card());
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
@@ -190,6 +196,7 @@ public final class RunPage implements SelectedRunsPage {
     if (now == null) {
       chartSettings.zoom().set(null);
       verdict.setVisible(false);
+      preparation.setVisible(false);
       return;
     }
     if (before == null || !Objects.equals(before.startedAt(), now.startedAt())) {
@@ -197,9 +204,16 @@ public final class RunPage implements SelectedRunsPage {
     }
     details.show(now);
     if (now.state() == RunState.FAILED) {
-      showVerdict(StatusTone.DANGER, ReasonTexts.sentence(texts, now), "");
+      showVerdict(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now));
     }
     refresh();
+  }
+
+  private String remedy(RunView failed) {
+    RunError error = failed.error();
+    return error != null && error.code().equals(WITHOUT_WEIGHTS)
+        ? texts.get("run.withoutWeights")
+        : "";
   }
 
   /** Shows the latest metrics, which arrive more often than the state of the run. */
@@ -214,7 +228,8 @@ public final class RunPage implements SelectedRunsPage {
     boolean waits = QueuedRunView.isFor(run);
     queued.setVisible(waits);
     charts.setVisible(!waits);
-    figures.setVisible(!waits);
+    preparation.show(run);
+    figures.setVisible(!waits && !preparation.isVisible());
     if (waits) {
       queued.show(run, context.connection().snapshot().get().runs());
     }

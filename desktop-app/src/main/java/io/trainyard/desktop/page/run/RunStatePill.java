@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.PreparationProgress;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -33,7 +34,9 @@ final class RunStatePill {
 
   private String word(RunView run) {
     String worker = run.worker();
-    return run.state() == RunState.RUNNING && worker != null
+    return run.state() == RunState.RUNNING
+            && worker != null
+            && PreparationProgress.of(run).isEmpty()
         ? texts.get("run.state.runningOn", worker)
         : new RunTexts(texts).state(run);
   }

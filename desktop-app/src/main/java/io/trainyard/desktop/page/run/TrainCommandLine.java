@@ -1,17 +1,26 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
 import java.util.Locale;
+import java.util.Set;
 
 /** The command line that repeats a training with the same dataset, settings and seed. */
 final class TrainCommandLine {
+  private static final Set<HyperparameterDefinition<?>> FOLLOW_DATASET =
+      Set.of(
+          HyperparameterCatalog.UNITS,
+          HyperparameterCatalog.FILTERS,
+          HyperparameterCatalog.SCHEDULE);
+
   private TrainCommandLine() {}
 
-  /** The additional hyperparameters appear only if they differ from the default. */
+  /** The additional hyperparameters appear only if they may differ from the default. */
   static String of(RunView run) {
     StringBuilder command =
         new StringBuilder("trainyard train ")
@@ -19,11 +28,21 @@ final class TrainCommandLine {
             .append(" --dataset ")
             .append(run.datasetId() == null ? run.dataset() : run.datasetId());
     for (HyperparameterDefinition<?> one : HyperparameterCatalog.all()) {
-      if (one.group() == Group.BASIC || run.hyperparameters().additional().containsKey(one.key())) {
+      if (one.group() == Group.BASIC
+          || run.hyperparameters().additional().containsKey(one.key())
+          || dependsOnDataset(one, run)) {
         command.append(option(one, run));
       }
     }
     return command.toString();
+  }
+
+  /** A run records what differs from its model type, but the command starts from the dataset. */
+  private static boolean dependsOnDataset(HyperparameterDefinition<?> one, RunView run) {
+    return FOLLOW_DATASET.contains(one)
+        && one.defaultOf(run.model()).isPresent()
+        && (Encoder.of(run.hyperparameters()).isPresent()
+            || !run.dataset().equals(TaskRequest.DEFAULT_DATASET));
   }
 
   private static <T> String option(HyperparameterDefinition<T> one, RunView run) {

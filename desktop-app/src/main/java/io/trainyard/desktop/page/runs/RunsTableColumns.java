@@ -9,6 +9,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class RunsTableColumns {
     columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
-    columns.add(common("model", 64, run -> run.model().name(), ""));
+    columns.add(common("model", 140, RunTexts::model, ""));
     columns.add(common("dataset", 124, this::dataset, ""));
     columns.add(hidden(testLoss()));
     columns.add(

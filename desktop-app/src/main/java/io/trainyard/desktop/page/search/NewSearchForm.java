@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -9,12 +8,14 @@ import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.search.SearchApi.SuitableModels;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -43,7 +44,7 @@ final class NewSearchForm {
   private final SearchApi api;
   private final Consumer<SearchView> onStarted;
   private final NewSearchViewModel form;
-  private final ComboBox<ModelType> model = new ComboBox<>();
+  private final ComboBox<ModelOption> model = new ComboBox<>();
   private final ComboBox<String> dataset = new PrefixSelectionComboBox<>();
   private final FormField modelField;
   private final FormField datasetField;
@@ -118,7 +119,8 @@ final class NewSearchForm {
   }
 
   private void bind() {
-    model.getItems().setAll(ModelType.values());
+    model.getItems().setAll(form.offered());
+    model.setButtonCell(new ModelTypeCell());
     model.setCellFactory(view -> new ModelTypeCell());
     form.dataset().addListener((o, before, now) -> loadSuitableModels());
     model.valueProperty().bindBidirectional(form.model());
@@ -165,7 +167,7 @@ final class NewSearchForm {
     updateStart();
   }
 
-  private Optional<String> reasonAgainst(ModelType type) {
+  private Optional<String> reasonAgainst(ModelOption type) {
     return form.reasonAgainst(type).flatMap(known -> ReasonTexts.of(texts, known));
   }
 
@@ -175,28 +177,35 @@ final class NewSearchForm {
     context
         .tasks()
         .start(
-            BackgroundTask.unlisted(chosen, progress -> api.suitableModels(chosen))
-                .onSuccess((SuitableModels known) -> use(chosen, known))
+            BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))
+                .onSuccess((ModelOptions known) -> use(chosen, known))
                 // The dataset may not be stored yet, and the cluster checks the search again.
-                .onFailure(failure -> use(chosen, SuitableModels.UNKNOWN)));
+                .onFailure(failure -> use(chosen, ModelOptions.UNKNOWN)));
   }
 
   /** Ignores the answer for a dataset that is no longer chosen. */
-  private void use(String asked, SuitableModels known) {
+  private void use(String asked, ModelOptions known) {
     if (asked.equals(form.dataset().get())) {
+      // Replacing all items would clear the choice for a moment.
+      if (known.offers(ModelOption.PRETRAINED)
+          && !model.getItems().contains(ModelOption.PRETRAINED)) {
+        model.getItems().add(ModelOption.PRETRAINED);
+      }
       form.use(known);
+      model.getItems().retainAll(form.offered());
       refresh();
     }
   }
 
   /** A model type, grey with the reason if it cannot learn the dataset. */
-  private final class ModelTypeCell extends ListCell<ModelType> {
+  private final class ModelTypeCell extends ListCell<ModelOption> {
     @Override
-    protected void updateItem(@Nullable ModelType type, boolean empty) {
+    protected void updateItem(@Nullable ModelOption type, boolean empty) {
       super.updateItem(type, empty);
       Optional<String> reason = type == null || empty ? Optional.empty() : reasonAgainst(type);
       setDisable(reason.isPresent());
-      setText(type == null || empty ? null : type + reason.map(why -> "  ·  " + why).orElse(""));
+      setText(
+          type == null || empty ? null : name(type) + reason.map(why -> "  ·  " + why).orElse(""));
     }
   }
 
@@ -207,7 +216,14 @@ final class NewSearchForm {
   }
 
   private String modelKind() {
-    return form.model().get().label(texts.language().locale());
+    ModelOption chosen = form.model().get();
+    return chosen.pretrained()
+        ? form.encoder().map(one -> RunTexts.model(chosen.type(), one.key())).orElse("")
+        : chosen.type().label(texts.language().locale());
+  }
+
+  private String name(ModelOption option) {
+    return option.pretrained() ? texts.get("training.pretrained") : option.type().name();
   }
 
   private Optional<String> error(Optional<Fault> typed, String field) {

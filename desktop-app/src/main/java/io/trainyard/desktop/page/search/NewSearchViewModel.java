@@ -1,17 +1,18 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelDefaultsView;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
-import io.trainyard.desktop.page.search.SearchApi.SuitableModels;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashMap;
@@ -44,7 +45,8 @@ final class NewSearchViewModel {
       Set.of("model", "dataset", "method", "runs", "minutes", "name", SPACE);
 
   private final Translations texts;
-  private final ObjectProperty<ModelType> model = new SimpleObjectProperty<>(ModelType.CNN);
+  private final ObjectProperty<ModelOption> model =
+      new SimpleObjectProperty<>(ModelOptions.UNKNOWN.best());
   private final StringProperty dataset = new SimpleStringProperty(TaskRequest.DEFAULT_DATASET);
   private final ObjectProperty<SearchMethod> method = new SimpleObjectProperty<>(SearchMethod.ASHA);
   private final StringProperty runs = new SimpleStringProperty("");
@@ -55,8 +57,7 @@ final class NewSearchViewModel {
           row -> new Observable[] {row.hyperparameter(), row.values()});
   private final ReadOnlyObjectWrapper<@Nullable Problem> problem = new ReadOnlyObjectWrapper<>();
   private boolean passesCheck;
-  private SuitableModels suitable = SuitableModels.UNKNOWN;
-  private ModelType recommended = ModelType.CNN;
+  private ModelOptions suitable = ModelOptions.UNKNOWN;
 
   NewSearchViewModel(Translations texts) {
     this.texts = texts;
@@ -70,38 +71,51 @@ final class NewSearchViewModel {
   }
 
   private void vary(HyperparameterDefinition<?> hyperparameter) {
-    varied.add(new VariedHyperparameter(hyperparameter, model.get(), method.get()));
+    varied.add(new VariedHyperparameter(hyperparameter, proposals()));
+  }
+
+  private ProposedValues proposals() {
+    return new ProposedValues(suitable, model.get(), method.get());
   }
 
   private void updateProposals() {
-    varied.removeIf(row -> row.hyperparameter().get().defaultOf(model.get()).isEmpty());
-    List.copyOf(varied).forEach(row -> row.update(model.get(), method.get()));
+    varied.removeIf(row -> !model.get().has(row.hyperparameter().get()));
+    List.copyOf(varied).forEach(row -> row.update(proposals()));
   }
 
   /**
    * Uses what the cluster knows about the dataset. The model type changes unless the user has
    * chosen one that can learn it.
    */
-  void use(SuitableModels known) {
+  void use(ModelOptions known) {
+    boolean chosen = !model.get().equals(suitable.best());
     suitable = known;
-    ModelType first = known.models().isEmpty() ? ModelType.CNN : known.models().get(0).model();
-    if (model.get() == recommended || isUnsuitable(model.get())) {
-      model.set(first);
+    if (!chosen || isUnsuitable(model.get())) {
+      model.set(known.best());
     }
-    recommended = first;
+    updateProposals();
     check();
   }
 
   /** Whether a model type cannot learn the dataset. */
-  boolean isUnsuitable(ModelType type) {
-    return reasonAgainst(type).isPresent();
+  boolean isUnsuitable(ModelOption type) {
+    return !suitable.offers(type) || reasonAgainst(type).isPresent();
   }
 
   /** What the cluster says about a model type that cannot learn the dataset. */
-  Optional<ModelDefaultsView> reasonAgainst(ModelType type) {
-    return suitable.models().stream()
-        .filter(known -> known.model() == type && known.reason() != null)
-        .findFirst();
+  Optional<ModelDefaultsView> reasonAgainst(ModelOption type) {
+    return suitable.reasonAgainst(type);
+  }
+
+  /** The models to list for the dataset. */
+  List<ModelOption> offered() {
+    return ModelOption.all().stream().filter(suitable::offers).toList();
+  }
+
+  /** The encoder of all trials; empty if they learn from scratch, or the search varies it. */
+  Optional<Encoder> encoder() {
+    return Encoder.of(suitable.defaultsOf(model.get()))
+        .filter(usual -> free().contains(HyperparameterCatalog.ENCODER));
   }
 
   /** Replaces an answer of the cluster, which may no longer apply. */
@@ -116,7 +130,7 @@ final class NewSearchViewModel {
     }
   }
 
-  ObjectProperty<ModelType> model() {
+  ObjectProperty<ModelOption> model() {
     return model;
   }
 
@@ -155,7 +169,7 @@ final class NewSearchViewModel {
   List<HyperparameterDefinition<?>> free() {
     Set<String> taken = varied.stream().map(VariedHyperparameter::key).collect(Collectors.toSet());
     return HyperparameterCatalog.all().stream()
-        .filter(known -> known.defaultOf(model.get()).isPresent())
+        .filter(model.get()::has)
         .filter(known -> !taken.contains(known.key()) && isUseful(known))
         .toList();
   }
@@ -200,13 +214,18 @@ final class NewSearchViewModel {
     Map<String, String> space = new LinkedHashMap<>();
     varied.forEach(row -> space.put(row.key(), row.values().get().strip()));
     String typedName = name.get().isBlank() ? null : name.get().strip();
+    Map<String, Object> common =
+        encoder()
+            .map(one -> Map.<String, Object>of(HyperparameterCatalog.ENCODER.key(), one.key()))
+            .orElse(Map.of());
     return new SearchRequest(
-        model.get().name(),
+        model.get().type().name(),
         space,
         parse(runs).orElse(null),
         parse(minutes).orElse(null),
         method.get(),
-        new TaskRequest(dataset.get(), null, null, null, null, null, typedName, null, null));
+        new TaskRequest(
+            dataset.get(), null, null, null, null, null, typedName, null, null, common));
   }
 
   /** The first problem with the input, found here or by the cluster; null if there is none. */

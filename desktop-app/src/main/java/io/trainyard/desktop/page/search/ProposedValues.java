@@ -1,18 +1,21 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.Switch;
 import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.search.SearchMethod;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Proposes the values that a search tries for a hyperparameter, as users type them. */
-final class ProposedValues {
+record ProposedValues(ModelOptions options, ModelOption model, SearchMethod method) {
   private static final String RANGE = "0.0001..0.01";
 
   /** A grid has no ranges. */
@@ -33,22 +36,21 @@ final class ProposedValues {
           Map.entry("brightness", "0,0.2,0.4"),
           Map.entry("patience", "0,2,5"));
 
-  private ProposedValues() {}
-
   /** A range or several options. A hyperparameter without a usual range gets its default. */
-  static <T> String of(
-      HyperparameterDefinition<T> hyperparameter, ModelType model, SearchMethod method) {
+  <T> String of(HyperparameterDefinition<T> hyperparameter) {
     String usual = USUAL.get(hyperparameter.key());
     if (usual != null) {
       return usual.equals(RANGE) && method == SearchMethod.GRID ? RANGE_IN_GRID : usual;
+    } else if (hyperparameter == HyperparameterCatalog.ENCODER) {
+      return options.encoders().stream().map(Encoder::key).collect(Collectors.joining(","));
     } else if (hyperparameter.type() instanceof Choice choice) {
       return String.join(",", choice.options());
     } else if (hyperparameter.type() instanceof Switch) {
       return "false,true";
     } else if (hyperparameter.type() instanceof WholeNumbers) {
-      return hyperparameter.defaultOf(model).map(ProposedValues::smallerAndLarger).orElse("");
+      return smallerAndLarger(options.defaultsOf(model).get(hyperparameter, model.type()));
     }
-    return hyperparameter.defaultOf(model).map(hyperparameter.type()::toText).orElse("");
+    return hyperparameter.defaultOf(model.type()).map(hyperparameter.type()::toText).orElse("");
   }
 
   /** Half as many units, the default and twice as many: {@code 64/128/256}. */

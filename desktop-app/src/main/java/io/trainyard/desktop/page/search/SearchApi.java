@@ -1,9 +1,10 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.control.ModelOptions;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -17,18 +18,8 @@ interface SearchApi {
 
   SearchView submit(SearchRequest request);
 
-  /** Which model types can learn a dataset, the recommended one first. */
-  SuitableModels suitableModels(String dataset);
-
-  /** The defaults of each model type for a dataset. */
-  record SuitableModels(List<ModelDefaultsView> models) {
-    /** For a dataset that is not stored yet. */
-    static final SuitableModels UNKNOWN = new SuitableModels(List.of());
-
-    public SuitableModels {
-      models = List.copyOf(models);
-    }
-  }
+  /** Which models can learn a dataset. */
+  ModelOptions modelOptions(String dataset);
 
   void pause(String searchId);
 
@@ -58,9 +49,9 @@ interface SearchApi {
       }
 
       @Override
-      public SuitableModels suitableModels(String dataset) {
-        String id = client.get().datasets().find(dataset).id();
-        return new SuitableModels(client.get().datasets().defaults(id).models());
+      public ModelOptions modelOptions(String dataset) {
+        DatasetView view = client.get().datasets().find(dataset);
+        return ModelOptions.of(view, client.get().datasets().defaults(view.id()));
       }
 
       @Override

@@ -6,6 +6,7 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.search.LiveRows.Row;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -66,7 +67,10 @@ final class SearchesTable {
   private List<TableColumn<Row<SearchView>, SearchView>> columns() {
     return List.of(
         RowColumns.text(texts.get("search.name"), 150, SearchTexts::name, "strong"),
-        RowColumns.text(texts.get("search.model"), 64, search -> search.model().name()),
+        RowColumns.text(
+            texts.get("search.model"),
+            140,
+            search -> RunTexts.model(search.model(), search.encoder())),
         RowColumns.text(texts.get("search.dataset"), 110, this::dataset),
         RowColumns.state(texts.get("search.column.state"), 104, searchTexts::state),
         RowColumns.number(texts.get("search.runs"), 84, SearchView::endedTrials, this::trials),

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.search.SearchMethod;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
@@ -15,19 +13,17 @@ import javafx.beans.property.StringProperty;
 final class VariedHyperparameter {
   private final ObjectProperty<HyperparameterDefinition<?>> hyperparameter;
   private final StringProperty values;
-  private ModelType model;
-  private SearchMethod method;
+  private ProposedValues proposals;
 
-  VariedHyperparameter(HyperparameterDefinition<?> first, ModelType model, SearchMethod method) {
-    this.model = model;
-    this.method = method;
+  VariedHyperparameter(HyperparameterDefinition<?> first, ProposedValues proposals) {
+    this.proposals = proposals;
     this.hyperparameter = new SimpleObjectProperty<>(first);
-    this.values = new SimpleStringProperty(ProposedValues.of(first, model, method));
+    this.values = new SimpleStringProperty(proposals.of(first));
     hyperparameter.addListener((property, before, now) -> values.set(proposed()));
   }
 
   private String proposed() {
-    return ProposedValues.of(hyperparameter.get(), model, method);
+    return proposals.of(hyperparameter.get());
   }
 
   ObjectProperty<HyperparameterDefinition<?>> hyperparameter() {
@@ -43,11 +39,10 @@ final class VariedHyperparameter {
     return hyperparameter.get().key();
   }
 
-  /** Proposes the values for this model type and method, unless the user has changed them. */
-  void update(ModelType nextModel, SearchMethod nextMethod) {
+  /** Proposes other values, unless the user has changed them. */
+  void update(ProposedValues next) {
     boolean unchanged = values.get().equals(proposed());
-    model = nextModel;
-    method = nextMethod;
+    proposals = next;
     if (unchanged) {
       values.set(proposed());
     }

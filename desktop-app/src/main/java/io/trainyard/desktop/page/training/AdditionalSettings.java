@@ -2,11 +2,14 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.SuggestedHyperparameters;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.text.HyperparameterTexts;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -29,17 +33,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdditionalSettings {
   private final HyperparameterTexts texts;
-  private final Function<ModelType, Hyperparameters> defaults;
+  private final Function<ModelOption, Hyperparameters> defaults;
   private final Map<String, StringProperty> typed = new HashMap<>();
   private final ReadOnlyIntegerWrapper edits = new ReadOnlyIntegerWrapper();
   private @Nullable DatasetView dataset;
+  private List<String> encoders = List.of();
 
   /**
    * Creates the input, with nothing typed.
    *
    * @param defaults the defaults of each model type for the chosen dataset
    */
-  AdditionalSettings(HyperparameterTexts texts, Function<ModelType, Hyperparameters> defaults) {
+  AdditionalSettings(HyperparameterTexts texts, Function<ModelOption, Hyperparameters> defaults) {
     this.texts = texts;
     this.defaults = defaults;
   }
@@ -53,21 +58,37 @@ final class AdditionalSettings {
     dataset = chosen;
   }
 
+  /** Sets the encoders to choose from, and forgets a chosen one that is not among them. */
+  void setEncoders(List<Encoder> fitting) {
+    encoders = fitting.stream().map(Encoder::key).toList();
+    StringProperty chosen = typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED);
+    if (!encoders.contains(chosen.get())) {
+      chosen.set("");
+    }
+  }
+
+  /** The options of a choice that suit the dataset. */
+  List<String> options(HyperparameterDefinition<?> one, Choice choice) {
+    return one == HyperparameterCatalog.ENCODER ? encoders : choice.options();
+  }
+
+  /** The encoder for the run; empty if it learns from scratch. */
+  Optional<Encoder> encoder(ModelOption model) {
+    return model.pretrained()
+        ? Encoder.find(value(HyperparameterCatalog.ENCODER, model))
+        : Optional.empty();
+  }
+
   /** The number of changes so far, to listen to. */
   ReadOnlyIntegerProperty edits() {
     return edits.getReadOnlyProperty();
   }
 
   /** The hyperparameters that the model type has and the dataset allows. */
-  List<HyperparameterDefinition<?>> offered(ModelType model) {
+  List<HyperparameterDefinition<?>> offered(ModelOption model) {
     return HyperparameterCatalog.additional().stream()
-        .filter(one -> has(one, model) && suitsDataset(one))
+        .filter(one -> model.has(one) && suitsDataset(one))
         .toList();
-  }
-
-  /** Whether the model type has the hyperparameter. */
-  boolean has(HyperparameterDefinition<?> one, ModelType model) {
-    return one.defaultOf(model).isPresent();
   }
 
   private boolean suitsDataset(HyperparameterDefinition<?> one) {
@@ -83,7 +104,7 @@ final class AdditionalSettings {
   }
 
   /** What the user has typed. Each model type has its own value if the defaults differ. */
-  StringProperty typed(HyperparameterDefinition<?> one, ModelType model) {
+  StringProperty typed(HyperparameterDefinition<?> one, ModelOption model) {
     boolean shared =
         Stream.of(ModelType.values())
                 .map(one::defaultOf)
@@ -101,60 +122,69 @@ final class AdditionalSettings {
   }
 
   /** The value for a run without input. */
-  <T> T usual(HyperparameterDefinition<T> one, ModelType model) {
-    return defaults.apply(model).get(one, model);
+  <T> T usual(HyperparameterDefinition<T> one, ModelOption model) {
+    return defaults.apply(model).get(one, model.type());
   }
 
   /** The value for the run; the default as long as the input is invalid. */
-  <T> T value(HyperparameterDefinition<T> one, ModelType model) {
+  <T> T value(HyperparameterDefinition<T> one, ModelOption model) {
     return HyperparameterTexts.parse(one, typed(one, model).get())
         .orElseGet(() -> usual(one, model));
   }
 
-  Optional<Fault> error(HyperparameterDefinition<?> one, ModelType model) {
+  Optional<Fault> error(HyperparameterDefinition<?> one, ModelOption model) {
     String input = typed(one, model).get();
     return input.isBlank() || HyperparameterTexts.parse(one, input).isPresent()
         ? Optional.empty()
         : Optional.of(SettingCheck.blocking("hyperparameter.enter", texts.allowed(one.type())));
   }
 
-  Optional<Fault> firstError(ModelType model) {
+  Optional<Fault> firstError(ModelOption model) {
     return offered(model).stream().flatMap(one -> error(one, model).stream()).findFirst();
   }
 
   /** The values that differ from the defaults of the model type or of the dataset. */
-  Map<String, Object> request(ModelType model) {
+  Map<String, Object> request(ModelOption model) {
     Map<String, Object> values = new TreeMap<>();
     for (HyperparameterDefinition<?> one : offered(model)) {
       Object value = value(one, model);
-      if (!one.defaultOf(model).equals(Optional.of(value)) || !usual(one, model).equals(value)) {
+      if (!one.defaultOf(model.type()).equals(Optional.of(value))
+          || !usual(one, model).equals(value)) {
         values.put(one.key(), value);
       }
     }
     return values;
   }
 
+  /** The values that the user has changed. */
+  Map<String, Object> changed(ModelOption model) {
+    return offered(model).stream()
+        .filter(one -> !value(one, model).equals(usual(one, model)))
+        .collect(Collectors.toMap(HyperparameterDefinition::key, one -> value(one, model)));
+  }
+
   /** Replaces the input by these values, by key; the others get their defaults. */
-  void fill(Map<String, Object> values, ModelType model) {
+  void fill(Map<String, Object> values, ModelOption model) {
     typed.values().forEach(input -> input.set(""));
     set(values, model);
   }
 
   /** Enters these values, by key, and keeps the rest of the input. */
-  void set(Map<String, Object> values, ModelType model) {
+  void set(Map<String, Object> values, ModelOption model) {
     for (HyperparameterDefinition<?> one : HyperparameterCatalog.additional()) {
       Object value = values.get(one.key());
       if (value != null) {
-        boolean usual = has(one, model) && value.equals(usual(one, model));
+        boolean usual = model.has(one) && value.equals(usual(one, model));
         typed(one, model).set(usual ? "" : textOf(value));
       }
     }
   }
 
   /** Values that are no defaults but may improve the accuracy, unless they are entered already. */
-  Map<String, Object> suggestions(ModelType model) {
+  Map<String, Object> suggestions(ModelOption model) {
     DatasetView known = dataset;
-    Map<String, Object> all = known == null ? Map.of() : SuggestedHyperparameters.of(known);
+    Map<String, Object> all =
+        known == null || model.pretrained() ? Map.of() : SuggestedHyperparameters.of(known);
     return request(model).entrySet().containsAll(all.entrySet()) ? Map.of() : all;
   }
 

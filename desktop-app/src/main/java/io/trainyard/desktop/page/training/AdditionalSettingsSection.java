@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.ArrayList;
@@ -41,7 +41,8 @@ final class AdditionalSettingsSection extends VBox {
   private final VBox groups = new VBox(18);
   private final List<HyperparameterField> fields = new ArrayList<>();
   private List<HyperparameterDefinition<?>> shown = List.of();
-  private @Nullable ModelType shownFor;
+  private List<?> shownDefaults = List.of();
+  private @Nullable ModelOption shownFor;
 
   /** What desktop.json remembers. */
   private record SavedView(boolean open) {}
@@ -85,16 +86,18 @@ final class AdditionalSettingsSection extends VBox {
   }
 
   private void useSuggestions() {
-    ModelType model = shownFor;
+    ModelOption model = shownFor;
     if (model != null) {
       settings.set(settings.suggestions(model), model);
     }
   }
 
   /** Shows the fields for a model type and the chosen dataset, and what is wrong with them. */
-  void refresh(ModelType model) {
+  void refresh(ModelOption model) {
     List<HyperparameterDefinition<?>> offered = settings.offered(model);
-    if (model != shownFor || !offered.equals(shown)) {
+    List<?> defaults = offered.stream().map(one -> settings.usual(one, model)).toList();
+    if (!model.equals(shownFor) || !offered.equals(shown) || !defaults.equals(shownDefaults)) {
+      shownDefaults = defaults;
       shown = offered;
       shownFor = model;
       build(model);
@@ -108,14 +111,14 @@ final class AdditionalSettingsSection extends VBox {
     summary.setText(faults.isEmpty() ? texts.summary(settings.request(model)) : faults);
   }
 
-  private String faults(ModelType model) {
+  private String faults(ModelOption model) {
     return shown.stream()
         .filter(one -> settings.error(one, model).isPresent())
         .map(one -> texts.label(one) + " " + settings.typed(one, model).get())
         .collect(Collectors.joining(" · "));
   }
 
-  private void build(ModelType model) {
+  private void build(ModelOption model) {
     fields.clear();
     groups.getChildren().clear();
     for (Group group : Group.values()) {

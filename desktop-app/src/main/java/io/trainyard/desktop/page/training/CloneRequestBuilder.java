@@ -58,7 +58,7 @@ final class CloneRequestBuilder {
     return changed;
   }
 
-  private static <T> @Nullable T ifChanged(T before, @Nullable T after) {
+  static <T> @Nullable T ifChanged(T before, @Nullable T after) {
     return Objects.equals(before, after) ? null : after;
   }
 }

@@ -7,8 +7,11 @@ import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.TableInputTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +35,8 @@ final class DatasetChoice {
   private final Runnable onChange;
   private final ComboBox<String> box = new PrefixSelectionComboBox<>();
   private final Label facts = LabelFactory.wrapped("", "caption");
-  private final VBox node = new VBox(6, box, facts);
+  private final Label choice = LabelFactory.wrapped("", "muted");
+  private final VBox node = new VBox(6, box, facts, choice);
   private List<DatasetView> stored = List.of();
   private boolean loaded;
 
@@ -48,6 +52,8 @@ final class DatasetChoice {
     this.onChange = onChange;
     box.setMaxWidth(Double.MAX_VALUE);
     box.setId("dataset");
+    choice.setId("choice");
+    choice.managedProperty().bind(choice.textProperty().isNotEmpty());
     box.setAccessibleText(texts.get("training.dataset"));
     box.getItems().setAll(TaskRequest.DEFAULT_DATASET);
     box.valueProperty().bindBidirectional(form.dataset());
@@ -116,8 +122,7 @@ final class DatasetChoice {
     Optional<DatasetView> dataset = chosen();
     form.additional().setDataset(dataset.orElse(null));
     if (dataset.isEmpty()) {
-      form.useUsualDefaults();
-      onChange.run();
+      useUsualDefaults();
       return;
     }
     String id = dataset.get().id();
@@ -127,7 +132,12 @@ final class DatasetChoice {
             BackgroundTask.unlisted(id, progress -> client().defaults(id))
                 .onSuccess((DatasetDefaultsView defaults) -> useDefaults(defaults))
                 // The master checks the settings again, so the usual ones are good enough.
-                .onFailure(failure -> form.useUsualDefaults()));
+                .onFailure(failure -> useUsualDefaults()));
+  }
+
+  private void useUsualDefaults() {
+    form.useDefaults(ModelOptions.UNKNOWN, 0);
+    onChange.run();
   }
 
   /** Ignores the answer for a dataset that is no longer chosen. */
@@ -136,7 +146,7 @@ final class DatasetChoice {
         .filter(dataset -> dataset.id().equals(defaults.dataset()))
         .ifPresent(
             dataset -> {
-              form.useDefaults(defaults, dataset.trainingItems());
+              form.useDefaults(ModelOptions.of(dataset, defaults), dataset.trainingItems());
               onChange.run();
             });
   }
@@ -148,7 +158,15 @@ final class DatasetChoice {
         .isPresent();
   }
 
+  /** Whether it is MNIST, the only dataset whose figures the model types know. */
+  boolean isMnist() {
+    return chosen()
+        .map(dataset -> dataset.hasName(TaskRequest.DEFAULT_DATASET))
+        .orElseGet(() -> TaskRequest.DEFAULT_DATASET.equals(form.dataset().get()));
+  }
+
   void showFacts() {
+    choice.setText(form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
     facts.setText(
         chosen()
             .map(this::factsOf)
@@ -158,7 +176,7 @@ final class DatasetChoice {
   private String factsOf(DatasetView dataset) {
     String shape =
         isTable()
-            ? texts.get("datasets.numbers", dataset.itemShape().get(0))
+            ? TableInputTexts.of(texts, dataset.itemShape().get(0), dataset.textColumns().size())
             : dataset.itemShape().stream()
                 .limit(2)
                 .map(String::valueOf)

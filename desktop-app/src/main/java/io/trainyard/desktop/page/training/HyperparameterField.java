@@ -3,9 +3,9 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.Switch;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
@@ -27,7 +27,7 @@ final class HyperparameterField extends HBox {
   private static final double CONTROL_HEIGHT = 34;
 
   private final HyperparameterDefinition<?> hyperparameter;
-  private final ModelType model;
+  private final ModelOption model;
   private final AdditionalSettings settings;
   private final HyperparameterTexts texts;
   private final Control control;
@@ -35,7 +35,7 @@ final class HyperparameterField extends HBox {
 
   HyperparameterField(
       HyperparameterDefinition<?> hyperparameter,
-      ModelType model,
+      ModelOption model,
       AdditionalSettings settings,
       HyperparameterTexts texts) {
     super(14);
@@ -60,7 +60,7 @@ final class HyperparameterField extends HBox {
     Object usual = settings.usual(hyperparameter, model);
     if (hyperparameter.type() instanceof Choice choice) {
       ComboBox<String> box = new ComboBox<>();
-      box.getItems().setAll(choice.options());
+      box.getItems().setAll(settings.options(hyperparameter, choice));
       bind(typed, box.valueProperty(), new DefaultAsEmpty<>((String) usual, Function.identity()));
       return box;
     } else if (hyperparameter.type() instanceof Switch) {

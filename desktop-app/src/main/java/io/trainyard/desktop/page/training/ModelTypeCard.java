@@ -3,81 +3,114 @@ package io.trainyard.desktop.page.training;
 import static io.trainyard.contract.run.HyperparameterCatalog.FILTERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import javafx.css.PseudoClass;
+import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** A selectable model type with its diagram, purpose and size. */
+/** A selectable model with its diagram, purpose and size. */
 final class ModelTypeCard extends VBox {
   private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
   private static final double PALE = 0.3;
 
-  private final String title;
-  private final String purpose;
-  private final ModelType model;
+  private final ModelOption model;
   private final Translations texts;
   private final StackPane diagram = new StackPane();
+  private final Label name;
+  private final Label kind = LabelFactory.caption("");
+  private final Label recommended;
   private final Label text = LabelFactory.wrapped("", "muted");
-  private final Label size;
-  private final String usualSize;
+  private final Label size = LabelFactory.wrapped("", "caption");
   private List<List<Integer>> network = List.of();
+  private String purpose = "";
 
-  ModelTypeCard(ModelType model, Translations texts, Runnable choose) {
+  ModelTypeCard(ModelOption model, Translations texts, Runnable choose) {
     getStyleClass().addAll("card", "pickable");
     setSpacing(4);
     this.model = model;
     this.texts = texts;
-    Locale language = texts.language().locale();
-    String kind = model.label(language);
-    title = model.name() + ", " + kind;
-    int epochs = Hyperparameters.defaultsOf(model).epochs();
-    purpose =
-        model.help(language) + " " + texts.get("training.accuracy", model.mnistAccuracy(), epochs);
-    usualSize = texts.get("training.size", model.mnistParameters());
-    size = LabelFactory.wrapped(usualSize, "caption");
-    getChildren()
-        .addAll(
-            diagram,
-            LabelFactory.line(
-                8, LabelFactory.of(model.name(), "strong"), LabelFactory.caption(kind)),
-            text,
-            size);
+    name =
+        LabelFactory.strong(
+            model.pretrained() ? texts.get("training.pretrained") : model.type().name());
+    recommended = LabelFactory.of(texts.get("training.recommended"), "recommended");
+    recommended.managedProperty().bind(recommended.visibleProperty());
+    FlowPane heading = new FlowPane(8, 0, name, kind);
+    heading.setRowValignment(VPos.BASELINE);
+    getChildren().addAll(diagram, heading, text, size, recommended);
     HBox.setHgrow(this, Priority.ALWAYS);
     setPrefWidth(320);
     setMinWidth(0);
     setMaxWidth(Double.MAX_VALUE);
-    setId("model-" + model.name().toLowerCase(Locale.ROOT));
-    ClickableNode.makeClickable(this, title, choose);
+    setId(
+        "model-"
+            + (model.pretrained() ? "pretrained" : model.type().name().toLowerCase(Locale.ROOT)));
+    ClickableNode.makeClickable(this, name.getText(), choose);
     setAccessibleRole(AccessibleRole.RADIO_BUTTON);
-    setUnsuitable(Optional.empty());
+    managedProperty().bind(visibleProperty());
   }
 
-  /** Draws the network with its chosen units and filters. */
-  void showNetwork(AdditionalSettings settings) {
+  /**
+   * Draws and describes the network with its chosen encoder, units and filters.
+   *
+   * @param mnist whether the dataset is MNIST, for which accuracy and size are known
+   */
+  void showNetwork(AdditionalSettings settings, boolean mnist) {
     List<Integer> units = settings.value(UNITS, model);
-    List<Integer> filters =
-        settings.has(FILTERS, model) ? settings.value(FILTERS, model) : List.of();
+    List<Integer> filters = model.has(FILTERS) ? settings.value(FILTERS, model) : List.of();
     if (!List.of(units, filters).equals(network)) {
       network = List.of(units, filters);
       diagram.getChildren().setAll(NetworkDiagram.of(model, units, filters));
     }
-    Map<String, Object> changed = settings.request(model);
-    changed.keySet().retainAll(List.of(UNITS.key(), FILTERS.key()));
-    size.setText(changed.isEmpty() ? usualSize : new HyperparameterTexts(texts).summary(changed));
+    Map<String, Object> layers =
+        filters.isEmpty()
+            ? Map.of(UNITS.key(), units)
+            : Map.of(UNITS.key(), units, FILTERS.key(), filters);
+    String summary = new HyperparameterTexts(texts).summary(layers);
+    boolean usual = Collections.disjoint(settings.request(model).keySet(), layers.keySet());
+    settings
+        .encoder(model)
+        .ifPresentOrElse(
+            encoder -> describe(encoder, summary), () -> describe(summary, mnist && usual));
+  }
+
+  private void describe(Encoder encoder, String layers) {
+    kind.setText(encoder.key());
+    purpose = texts.get("training.pretrained." + encoder.input().name().toLowerCase(Locale.ROOT));
+    size.setText(
+        layers + " · " + texts.get("training.weights", texts.formats().bytes(encoder.bytes())));
+  }
+
+  private void describe(String layers, boolean measured) {
+    ModelType type = model.type();
+    Locale language = texts.language().locale();
+    kind.setText(type.label(language));
+    int epochs = Hyperparameters.defaultsOf(type).epochs();
+    purpose =
+        type.help(language)
+            + (measured ? " " + texts.get("training.accuracy", type.mnistAccuracy(), epochs) : "");
+    size.setText(measured ? texts.get("training.size", type.mnistParameters()) : layers);
+  }
+
+  void setRecommended(boolean best) {
+    recommended.setVisible(best);
   }
 
   void setSelected(boolean chosen) {
@@ -95,6 +128,7 @@ final class ModelTypeCard extends VBox {
     diagram.setOpacity(suitable ? 1 : PALE);
     size.setVisible(suitable);
     setFocusTraversable(suitable);
+    String title = name.getText() + ", " + kind.getText();
     setAccessibleText(suitable ? title : title + ", " + reason.get());
     getStyleClass().remove("unsuitable");
     if (!suitable) {

@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.contract.run.ModelType;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.control.ModelTypeColour;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.NumberBinding;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
@@ -26,6 +28,7 @@ final class NetworkDiagram {
 
   private static final int INPUT_DOTS = 6;
   private static final int OUTPUT_DOTS = 3;
+  private static final int ENCODER_LAYERS = 4;
   private static final double DIGIT_WIDTH = 6.5;
 
   /** The distance between the dense layers of a CNN. */
@@ -39,14 +42,21 @@ final class NetworkDiagram {
    * @param units of each hidden layer
    * @param filters of each convolution; empty if the model type has none
    */
-  static Node of(ModelType model, List<Integer> units, List<Integer> filters) {
+  static Node of(ModelOption model, List<Integer> units, List<Integer> filters) {
     Group picture =
-        switch (model) {
-          case LSTM -> cells(units);
-          default -> filters.isEmpty() ? layers(units) : convolutions(filters, units);
-        };
+        model.pretrained()
+            ? encoded(units)
+            : switch (model.type()) {
+              case LSTM -> cells(units);
+              default -> filters.isEmpty() ? layers(units, WIDTH) : convolutions(filters, units);
+            };
     StackPane frame = new StackPane(picture);
-    ModelTypeColour.mark(frame, model);
+    // Four cards in a small window are narrower than the drawing.
+    NumberBinding scale =
+        Bindings.min(1, frame.widthProperty().divide(picture.getLayoutBounds().getWidth()));
+    picture.scaleXProperty().bind(scale);
+    picture.scaleYProperty().bind(scale);
+    ModelTypeColour.mark(frame, model.type());
     frame.setMinHeight(HEIGHT);
     frame.setPrefHeight(HEIGHT);
     frame.setMinWidth(0);
@@ -117,12 +127,27 @@ final class NetworkDiagram {
     return square;
   }
 
+  /** The frozen layers of an encoder, which become smaller, in front of the MLP that learns. */
+  private static Group encoded(List<Integer> units) {
+    Group group = layers(units, WIDTH / 2);
+    for (int layer = 0; layer < ENCODER_LAYERS; layer++) {
+      double height = 76 - 8 * layer;
+      Rectangle block =
+          new Rectangle((layer - ENCODER_LAYERS) * 13 - 8, 32 - height / 2, 9, height);
+      block.setArcWidth(4);
+      block.setArcHeight(4);
+      block.getStyleClass().add("art-frozen");
+      group.getChildren().add(block);
+    }
+    return group;
+  }
+
   /** MLP: fully connected layers. */
-  private static Group layers(List<Integer> units) {
+  private static Group layers(List<Integer> units, double width) {
     List<Integer> layers = new ArrayList<>(List.of(INPUT_DOTS));
     units.forEach(count -> layers.add(dots(count)));
     layers.add(OUTPUT_DOTS);
-    double step = Math.min(66, (WIDTH - 12) / (layers.size() - 1));
+    double step = Math.min(66, (width - 12) / (layers.size() - 1));
     List<Caption> captions = new ArrayList<>();
     Group lines = new Group();
     Group dots = new Group();

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
@@ -9,6 +8,7 @@ import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
@@ -20,7 +20,8 @@ import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,14 +47,13 @@ import org.kordamp.ikonli.material2.Material2MZ;
 public final class NewTrainingPage implements Page {
   private static final double SIDE_WIDTH = 300;
   private static final Duration SHORT = Duration.ofSeconds(5);
-  private static final List<ModelType> ORDER = ModelType.mostAccurateFirst();
 
   private final PageContext context;
   private final Translations texts;
   private final ReadOnlyStringWrapper title;
   private final NewTrainingViewModel form;
   private final TrainingStarter starter;
-  private final Map<ModelType, ModelTypeCard> cards = new EnumMap<>(ModelType.class);
+  private final Map<ModelOption, ModelTypeCard> cards = new LinkedHashMap<>();
   private final DatasetChoice dataset;
   private final FormField epochs;
   private final FormField batch;
@@ -100,7 +100,7 @@ public final class NewTrainingPage implements Page {
 
   private ScrollPane build() {
     HBox models = new HBox(16);
-    for (ModelType model : ORDER) {
+    for (ModelOption model : ModelOption.all()) {
       ModelTypeCard card = new ModelTypeCard(model, texts, () -> form.choose(model));
       cards.put(model, card);
       models.getChildren().add(card);
@@ -193,9 +193,11 @@ public final class NewTrainingPage implements Page {
     updateButtons();
   }
 
-  private void showCard(ModelType model, ModelTypeCard card) {
-    card.setSelected(model == form.model().get());
-    card.showNetwork(form.additional());
+  private void showCard(ModelOption model, ModelTypeCard card) {
+    card.setVisible(form.offers(model));
+    card.setSelected(model.equals(form.model().get()));
+    card.setRecommended(form.isRecommended(model));
+    card.showNetwork(form.additional(), dataset.isMnist());
     card.setUnsuitable(form.unsuitableReason(model));
   }
 
@@ -213,7 +215,7 @@ public final class NewTrainingPage implements Page {
     hint(rate, form.rateError(), texts.get("training.hint.rate"));
     hint(seed, form.seedError(), texts.get("training.hint.seed"));
     hint(name, form.nameError(), texts.get("training.hint.name"));
-    name.setPrompt(suggestedName(form.model().get()));
+    name.setPrompt(suggestedName(form.model().get(), List.of()));
     hint(tags, form.tagsError(), texts.get("training.hint.tags"));
   }
 
@@ -223,16 +225,17 @@ public final class NewTrainingPage implements Page {
         : texts.get("training.hint.time", texts.formats().duration(time));
   }
 
-  private String suggestedName(ModelType model) {
+  private String suggestedName(ModelOption model, Collection<TaskRequest> unsent) {
     List<String> names =
-        context.connection().snapshot().get().runs().stream()
-            .map(RunView::name)
+        Stream.concat(
+                context.connection().snapshot().get().runs().stream().map(RunView::name),
+                unsent.stream().map(TaskRequest::name))
             .filter(Objects::nonNull)
             .toList();
     return form.parent()
         .map(RunView::name)
         .map(original -> RunNames.ofClone(original, names.stream()))
-        .orElseGet(() -> RunNames.next(form.dataset().get(), model, names.stream()));
+        .orElseGet(() -> RunNames.next(form.dataset().get(), model.type(), names.stream()));
   }
 
   private void hint(FormField box, Optional<Fault> error, String usual) {
@@ -257,7 +260,7 @@ public final class NewTrainingPage implements Page {
     boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
     start.setDisable(error.isPresent() || sending || !up);
     race.setDisable(error.isPresent() || sending || !up);
-    int racers = racers().size();
+    int racers = form.racers().size();
     race.setText(texts.get("training.race", racers));
     race.setVisible(racers > 1 && form.parent().isEmpty());
     problem.setText(
@@ -266,18 +269,17 @@ public final class NewTrainingPage implements Page {
             : up ? startError : texts.get("training.notConnected"));
   }
 
-  /** The model types that can learn the dataset. */
-  private List<ModelType> racers() {
-    return ORDER.stream().filter(model -> form.unsuitableReason(model).isEmpty()).toList();
-  }
-
   private void start() {
-    ModelType model = form.model().get();
-    TaskRequest request = form.request(suggestedName(model));
+    ModelOption model = form.model().get();
+    boolean open = form.leavesModelOpen();
+    String suggested = suggestedName(model, List.of());
+    TaskRequest request = open ? form.openRequest(suggested) : form.request(suggested);
     RunView parent = form.parent().orElse(null);
     send(
         BackgroundTask.of(
-                texts.get("training.starting"), progress -> starter.submit(model, request, parent))
+                texts.get("training.starting"),
+                progress ->
+                    open ? starter.submit(request) : starter.submit(model.type(), request, parent))
             .onSuccess(
                 (String runId) -> {
                   resetForm();
@@ -289,9 +291,12 @@ public final class NewTrainingPage implements Page {
   /** Starts one run per model type with the same data and seed, and compares them. */
   private void race() {
     String tag = "race-" + Long.toString(context.clock().millis() / 1000 % 1_000_000);
-    Map<ModelType, TaskRequest> requests = new EnumMap<>(ModelType.class);
-    racers()
-        .forEach(model -> requests.put(model, form.raceRequest(model, suggestedName(model), tag)));
+    Map<ModelOption, TaskRequest> requests = new LinkedHashMap<>();
+    form.racers()
+        .forEach(
+            model ->
+                requests.put(
+                    model, form.raceRequest(model, suggestedName(model, requests.values()), tag)));
     send(
         BackgroundTask.of(texts.get("training.starting"), progress -> starter.submitAll(requests))
             .onSuccess(

@@ -1,12 +1,15 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelDefaultsView;
-import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.text.HyperparameterTexts;
@@ -19,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -35,7 +37,8 @@ final class NewTrainingViewModel {
   private final Translations texts;
   private final DoubleFunction<String> rateFormat;
   private final AdditionalSettings additional;
-  private final ObjectProperty<ModelType> model = new SimpleObjectProperty<>(ModelType.CNN);
+  private final ObjectProperty<ModelOption> model =
+      new SimpleObjectProperty<>(ModelOptions.UNKNOWN.best());
   private final StringProperty dataset = new SimpleStringProperty(TaskRequest.DEFAULT_DATASET);
   private final StringProperty epochs = new SimpleStringProperty("");
   private final StringProperty batchSize = new SimpleStringProperty("");
@@ -43,9 +46,10 @@ final class NewTrainingViewModel {
   private final StringProperty seed = new SimpleStringProperty("");
   private final StringProperty name = new SimpleStringProperty("");
   private final StringProperty tags = new SimpleStringProperty("");
-  private Map<ModelType, ModelDefaultsView> defaults = usualDefaults();
+  private ModelOptions options = ModelOptions.UNKNOWN;
   private @Nullable Hyperparameters filledIn;
   private boolean modelChosen;
+  private boolean choiceIsOld;
   private long items;
   private @Nullable RunView parent;
 
@@ -57,60 +61,103 @@ final class NewTrainingViewModel {
   NewTrainingViewModel(Translations texts) {
     this.texts = texts;
     this.rateFormat = texts.formats()::shortest;
-    this.additional = new AdditionalSettings(new HyperparameterTexts(texts), this::defaultsOf);
-    fillIn(Hyperparameters.defaultsOf(model.get()));
+    this.additional =
+        new AdditionalSettings(new HyperparameterTexts(texts), this::additionalDefaults);
+    fillIn(options.defaultsOf(model.get()));
+    dataset.addListener((o, before, now) -> datasetChanged());
     model.addListener((o, before, now) -> updateUneditedFields());
   }
 
-  private static Map<ModelType, ModelDefaultsView> usualDefaults() {
-    return Stream.of(ModelType.values())
-        .collect(
-            Collectors.toMap(
-                type -> type,
-                type -> new ModelDefaultsView(type, Hyperparameters.defaultsOf(type), null)));
+  /** A model that was chosen for an earlier training does not outlast its dataset. */
+  private void datasetChanged() {
+    if (choiceIsOld) {
+      modelChosen = false;
+    }
   }
 
   /**
-   * Uses the defaults for the chosen dataset.
+   * Uses the defaults for the chosen dataset, and selects the recommended model unless the user has
+   * chosen one that can learn it.
    *
-   * @param trainingItems number of training items
+   * @param trainingItems number of training items; 0 if the dataset is not stored yet
    */
-  void useDefaults(DatasetDefaultsView fitting, long trainingItems) {
+  void useDefaults(ModelOptions fitting, long trainingItems) {
     items = trainingItems;
-    defaults =
-        fitting.models().stream().collect(Collectors.toMap(ModelDefaultsView::model, one -> one));
-    boolean unsuitable = unsuitableReason(model.get()).isPresent();
-    if (!fitting.models().isEmpty() && (unsuitable || !modelChosen)) {
+    options = fitting;
+    additional.setEncoders(encoders());
+    if (!canLearn(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
       modelChosen = false;
-      model.set(fitting.models().get(0).model());
+      model.set(fitting.best());
     }
     updateUneditedFields();
   }
 
-  /** Uses the defaults of the model types, for a dataset that is not stored yet. */
-  void useUsualDefaults() {
-    items = 0;
-    defaults = usualDefaults();
-    updateUneditedFields();
+  /** Until the dataset of a clone is known, its encoder is taken to fit. */
+  private List<Encoder> encoders() {
+    return options.dataset() == null ? parentEncoder().stream().toList() : options.encoders();
   }
 
-  /** Selects a model type for the user, unless it cannot learn the dataset. */
-  void choose(ModelType type) {
-    if (unsuitableReason(type).isEmpty()) {
+  private Optional<Encoder> parentEncoder() {
+    return parent().flatMap(run -> Encoder.of(run.hyperparameters()));
+  }
+
+  /** Selects a model for the user, unless it cannot learn the dataset. */
+  void choose(ModelOption option) {
+    if (canLearn(option)) {
       modelChosen = true;
-      model.set(type);
+      choiceIsOld = false;
+      model.set(option);
     }
+  }
+
+  boolean offers(ModelOption option) {
+    return !option.pretrained() || !encoders().isEmpty();
+  }
+
+  private boolean canLearn(ModelOption option) {
+    return offers(option) && unsuitableReason(option).isEmpty();
   }
 
   /** Why a model type cannot learn the dataset; empty if it can. */
-  Optional<String> unsuitableReason(ModelType type) {
-    return Optional.ofNullable(defaults.get(type)).flatMap(known -> ReasonTexts.of(texts, known));
+  Optional<String> unsuitableReason(ModelOption option) {
+    return options.reasonAgainst(option).flatMap(known -> ReasonTexts.of(texts, known));
   }
 
-  private Hyperparameters defaultsOf(ModelType type) {
-    ModelDefaultsView known = defaults.get(type);
-    Hyperparameters fitting = known == null ? null : known.hyperparameters();
-    return fitting == null ? Hyperparameters.defaultsOf(type) : fitting;
+  boolean isRecommended(ModelOption option) {
+    return options.recommendation() != null && option.equals(options.best());
+  }
+
+  /** Why the master recommends the selected model and encoder; empty if it recommends others. */
+  Optional<ModelChoice> choice() {
+    return Optional.ofNullable(options.recommendation())
+        .filter(best -> parent == null && isRecommended(model.get()))
+        .filter(best -> Encoder.of(best.hyperparameters()).equals(additional.encoder(model.get())))
+        .map(Recommendation::choice);
+  }
+
+  /** The models of a race. Encoding may take long, so an encoder needs a reason to take part. */
+  List<ModelOption> racers() {
+    return ModelOption.all().stream()
+        .filter(this::canLearn)
+        .filter(one -> !one.pretrained() || isRecommended(one) || one.equals(model.get()))
+        .toList();
+  }
+
+  /** What a run has not stated are the defaults of its model type, not those of its dataset. */
+  private Hyperparameters additionalDefaults(ModelOption option) {
+    RunView run = parent;
+    if (run == null || !option.equals(ModelOption.of(run.model(), run.hyperparameters()))) {
+      return options.defaultsOf(option);
+    }
+    Hyperparameters usual = Hyperparameters.defaultsOf(option.type());
+    Map<String, Object> encoder =
+        parentEncoder()
+            .filter(encoders()::contains)
+            .or(() -> Encoder.of(options.defaultsOf(option)))
+            .map(one -> Map.<String, Object>of(HyperparameterCatalog.ENCODER.key(), one.key()))
+            .orElse(Map.of());
+    return new Hyperparameters(
+        usual.epochs(), usual.batchSize(), usual.learningRate(), usual.seed(), encoder);
   }
 
   private void updateUneditedFields() {
@@ -118,7 +165,7 @@ final class NewTrainingViewModel {
     if (old == null) {
       return; // The settings are those of a run to clone.
     }
-    Hyperparameters fresh = defaultsOf(model.get());
+    Hyperparameters fresh = options.defaultsOf(model.get());
     update(epochs, Integer.toString(old.epochs()), Integer.toString(fresh.epochs()));
     update(batchSize, Integer.toString(old.batchSize()), Integer.toString(fresh.batchSize()));
     update(
@@ -151,14 +198,16 @@ final class NewTrainingViewModel {
    */
   void fillFrom(RunView run, String datasetName) {
     filledIn = null;
+    parent = run;
     modelChosen = true;
-    model.set(run.model());
+    choiceIsOld = false;
+    model.set(ModelOption.of(run.model(), run.hyperparameters()));
     dataset.set(datasetName);
     fill(run.hyperparameters());
-    additional.fill(run.hyperparameters().additional(), run.model());
+    additional.setEncoders(encoders());
+    additional.fill(run.hyperparameters().additional(), model.get());
     name.set("");
     tags.set(String.join(", ", run.tags()));
-    parent = run;
   }
 
   /** The run to clone, if any. */
@@ -168,14 +217,16 @@ final class NewTrainingViewModel {
 
   /** The next training is not a clone and starts with the defaults. */
   void forgetParent() {
+    choiceIsOld = true;
     if (parent != null) {
       parent = null;
-      fillIn(defaultsOf(model.get()));
+      fillIn(options.defaultsOf(model.get()));
       additional.fill(Map.of(), model.get());
+      useDefaults(options, items);
     }
   }
 
-  ObjectProperty<ModelType> model() {
+  ObjectProperty<ModelOption> model() {
     return model;
   }
 
@@ -294,19 +345,46 @@ final class NewTrainingViewModel {
         additional.request(model.get()));
   }
 
+  /** Whether the master is to choose the encoder, so that the run records why it was chosen. */
+  boolean leavesModelOpen() {
+    return model.get().pretrained() && choice().isPresent();
+  }
+
+  /**
+   * Like {@link #request}, but only with what the user has changed: without weights, the master
+   * chooses another model, which the defaults of this one would not suit.
+   */
+  TaskRequest openRequest(String suggestedName) {
+    TaskRequest all = request(suggestedName);
+    Hyperparameters usual = options.defaultsOf(model.get());
+    return new TaskRequest(
+        all.dataset(),
+        CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
+        CloneRequestBuilder.ifChanged(usual.batchSize(), all.batchSize()),
+        CloneRequestBuilder.ifChanged(usual.learningRate(), all.learningRate()),
+        all.seed(),
+        null,
+        all.name(),
+        all.tags(),
+        null,
+        additional.changed(model.get()));
+  }
+
   /**
    * A request for another model: same input, but its default learning rate, and the units and
-   * filters that its card shows.
+   * filters that its card shows. Epochs and batches are not shared across the use of an encoder.
    */
-  TaskRequest raceRequest(ModelType other, String suggestedName, String raceTag) {
+  TaskRequest raceRequest(ModelOption other, String suggestedName, String raceTag) {
     List<String> allTags = new ArrayList<>(tagList());
     allTags.add(raceTag);
-    boolean selected = other == model.get();
+    boolean selected = other.equals(model.get());
+    boolean alike = other.pretrained() == model.get().pretrained();
+    Hyperparameters usual = options.defaultsOf(other);
     return new TaskRequest(
         dataset.get().strip(),
-        (int) parseWhole(epochs.get()),
-        (int) parseWhole(batchSize.get()),
-        selected ? LocalFormats.parse(learningRate.get()) : defaultsOf(other).learningRate(),
+        alike ? (int) parseWhole(epochs.get()) : usual.epochs(),
+        alike ? (int) parseWhole(batchSize.get()) : usual.batchSize(),
+        selected ? LocalFormats.parse(learningRate.get()) : usual.learningRate(),
         parseWhole(seed.get()),
         null,
         suggestedName,

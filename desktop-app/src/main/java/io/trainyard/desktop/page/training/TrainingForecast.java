@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -32,6 +33,7 @@ record TrainingForecast(
     List<String> steps = new ArrayList<>();
     steps.add(queueStep());
     steps.add(dataStep());
+    encoder().ifPresent(one -> steps.add(texts.get("training.will.encode", one.key())));
     form.iterationsPerEpoch()
         .filter(each -> form.epochsError().isEmpty())
         .ifPresent(
@@ -42,6 +44,10 @@ record TrainingForecast(
                         each * Integer.parseInt(form.epochs().get().strip()))));
     steps.add(texts.get("training.will.keep"));
     return steps;
+  }
+
+  private Optional<Encoder> encoder() {
+    return form.additional().encoder(form.model().get());
   }
 
   private boolean stopsEarly() {
@@ -86,10 +92,11 @@ record TrainingForecast(
         .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)));
   }
 
-  /** The speed of the newest run with this model type that fits the condition. */
+  /** The speed of the newest run with this model type and encoder that fits the condition. */
   private Optional<Double> speed(Predicate<RunView> condition) {
     return snapshot.runs().stream()
-        .filter(run -> run.model() == form.model().get())
+        .filter(run -> run.model() == form.model().get().type())
+        .filter(run -> Encoder.of(run.hyperparameters()).equals(encoder()))
         .filter(condition)
         .map(RunView::result)
         .filter(Objects::nonNull)

@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.page.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,10 +37,15 @@ record TrainingStarter(PageContext context) {
     return runs().submit(model, request).runId();
   }
 
-  /** Submits one run for each model type and returns their ids. */
-  List<String> submitAll(Map<ModelType, TaskRequest> requests) {
+  /** Submits a training whose model the master chooses. Returns the id of the run. */
+  String submit(TaskRequest request) {
+    return runs().submit(request).runId();
+  }
+
+  /** Submits one run for each model and returns their ids. */
+  List<String> submitAll(Map<ModelOption, TaskRequest> requests) {
     List<String> ids = new ArrayList<>();
-    requests.forEach((model, request) -> ids.add(runs().submit(model, request).runId()));
+    requests.forEach((model, request) -> ids.add(runs().submit(model.type(), request).runId()));
     return ids;
   }
 

@@ -55,7 +55,7 @@ class UploadPreviewViewModelTest {
         .orElseThrow();
   }
 
-  private void use(String column, ColumnUse use) {
+  private void use(String column, ColumnRole use) {
     viewModel.use(column(column), use);
     tasks.doAll();
   }
@@ -66,7 +66,7 @@ class UploadPreviewViewModelTest {
 
   @Test
   void usesAColumnInAnotherWayAndKeepsTheOtherOptions() {
-    use("passenger", ColumnUse.NUMBER);
+    use("passenger", ColumnRole.NUMBER);
 
     assertThat(column("passenger").use()).isEqualTo(ColumnUse.NUMBER);
     assertThat(sentOptions().delimiter()).isEqualTo(";");
@@ -76,7 +76,7 @@ class UploadPreviewViewModelTest {
 
   @Test
   void anotherColumnCanHoldTheClasses() {
-    use("port", ColumnUse.CLASS);
+    use("port", ColumnRole.CLASS);
 
     assertThat(column("port").use()).isEqualTo(ColumnUse.CLASS);
     assertThat(column("survived").use()).isEqualTo(ColumnUse.YES_NO);
@@ -85,8 +85,8 @@ class UploadPreviewViewModelTest {
 
   @Test
   void undoRestoresOneChangeAfterTheOther() {
-    use("passenger", ColumnUse.NUMBER);
-    use("port", ColumnUse.CLASS);
+    use("passenger", ColumnRole.NUMBER);
+    use("port", ColumnRole.CLASS);
 
     viewModel.undo();
     tasks.doAll();
@@ -103,7 +103,7 @@ class UploadPreviewViewModelTest {
   void anErrorStandsAtItsColumnAndThePreviewStays() {
     api.refusal = new TrainyardException(ErrorCode.INVALID_DATASET, "fare has 248 values.");
 
-    use("fare", ColumnUse.CLASS);
+    use("fare", ColumnRole.CLASS);
 
     assertThat(viewModel.error().get())
         .contains(new ControlError(Control.COLUMN, "fare", "fare has 248 values."));
@@ -153,5 +153,17 @@ class UploadPreviewViewModelTest {
     viewModel.show(FakeDatasetApi.upload("renamed elsewhere", UploadOptions.NONE));
 
     assertThat(viewModel.name().get()).isEqualTo("ship");
+  }
+
+  @Test
+  void switchesAColumnToTextAndBack() {
+    use("port", ColumnRole.NUMBER);
+    use("port", ColumnRole.TEXT);
+    assertThat(sentOptions().textColumns()).containsExactly("port");
+    assertThat(sentOptions().columnUses()).isEmpty();
+
+    use("port", ColumnRole.LEFT_OUT);
+    assertThat(sentOptions().textColumns()).isEmpty();
+    assertThat(sentOptions().columnUses()).isEqualTo(Map.of("port", ColumnUse.LEFT_OUT));
   }
 }

@@ -11,7 +11,9 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -143,5 +145,41 @@ class PredictionCardTest {
           }
         });
     return done.get(60, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void saysThatTheAnswerOfAnEncoderIsPending() throws Exception {
+    ModelRow row =
+        new ModelRow(
+            "a",
+            "a",
+            ModelType.MLP,
+            "minilm",
+            "own",
+            "id",
+            "m",
+            null,
+            1,
+            0,
+            1,
+            1,
+            List.of(),
+            Instant.EPOCH);
+    PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
+    ModelQuestion question = new ModelQuestion.Row(Map.of("review", "Dull."));
+    onWindow(
+        () -> {
+          PredictionCard card =
+              new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+          prediction.ask(question);
+          assertThat(words(card)).anyMatch(text -> text.contains("loads the encoder"));
+
+          held.doAll();
+          assertThat(words(card)).doesNotContain("Predicting…");
+
+          prediction.ask(question);
+          assertThat(words(card)).contains("Predicting…");
+          return card;
+        });
   }
 }

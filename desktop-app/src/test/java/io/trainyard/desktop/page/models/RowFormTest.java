@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -66,5 +68,22 @@ class RowFormTest {
     ComboBox<?> alone = (ComboBox<?>) form().fields().get(3).control();
 
     assertThat(alone.getItems().toString()).isEqualTo("[yes, No, (empty)]");
+  }
+
+  @Test
+  void asksAboutTheTextInABox() throws Exception {
+    TextColumn review = new TextColumn("review", "A fine film.", true, 64, 20);
+    RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add);
+    WindowThread.get(
+        () -> {
+          form.show(
+              new TablePreparation(List.of(), List.of("review"), true, null, ",", List.of(review)));
+          ((TextArea) form.fields().get(0).control()).setText("Dull.\nToo long.");
+          return form;
+        });
+
+    Awaitility.await().until(() -> asked.size() > 1);
+    assertThat(asked)
+        .containsExactly(Map.of("review", "A fine film."), Map.of("review", "Dull.\nToo long."));
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.control.ModelOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,8 @@ final class FakeSearchApi implements SearchApi {
   }
 
   @Override
-  public SuitableModels suitableModels(String dataset) {
-    return SuitableModels.UNKNOWN;
+  public ModelOptions modelOptions(String dataset) {
+    return ModelOptions.UNKNOWN;
   }
 
   @Override

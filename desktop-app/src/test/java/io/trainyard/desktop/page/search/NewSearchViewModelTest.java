@@ -11,7 +11,9 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
-import io.trainyard.desktop.page.search.SearchApi.SuitableModels;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -40,15 +42,15 @@ class NewSearchViewModelTest {
     ModelDefaultsView mlp =
         new ModelDefaultsView(ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP), null);
     ModelDefaultsView cnn = new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures.");
-    form.use(new SuitableModels(List.of(mlp, cnn)));
+    form.use(new ModelOptions(null, List.of(mlp, cnn), null));
 
-    assertThat(form.model().get()).isEqualTo(ModelType.MLP);
+    assertThat(form.model().get()).isEqualTo(ModelOption.of(ModelType.MLP));
 
-    form.model().set(ModelType.CNN);
+    form.model().set(ModelOption.of(ModelType.CNN));
     assertThat(form.isValid()).isFalse();
-    assertThat(form.reasonAgainst(ModelType.CNN)).contains(cnn);
+    assertThat(form.reasonAgainst(ModelOption.of(ModelType.CNN))).contains(cnn);
 
-    form.use(SuitableModels.UNKNOWN);
+    form.use(ModelOptions.UNKNOWN);
     assertThat(form.isValid()).isTrue();
   }
 
@@ -126,7 +128,7 @@ class NewSearchViewModelTest {
     form.varied().get(3).hyperparameter().set(HyperparameterCatalog.UNITS);
     form.varied().get(1).values().set("0.1,0.3");
 
-    form.model().set(ModelType.MLP);
+    form.model().set(ModelOption.of(ModelType.MLP));
 
     assertThat(form.request().space())
         .containsOnlyKeys("learningRate", "dropout", "units")
@@ -170,5 +172,17 @@ class NewSearchViewModelTest {
 
   private void refuse(@Nullable String field) {
     form.refused(Problem.of(ErrorCode.INVALID_HYPERPARAMETER, "No.", field, null));
+  }
+
+  @Test
+  void searchesWithTheRecommendedEncoderUnlessItVariesTheEncoder() {
+    form.use(SampleOptions.texts());
+    assertThat(form.request().common().additional()).isEqualTo(Map.of("encoder", "minilm"));
+    assertThat(form.free()).doesNotContain(HyperparameterCatalog.MIRROR);
+
+    form.varied().get(1).hyperparameter().set(HyperparameterCatalog.ENCODER);
+    assertThat(form.request().space()).containsEntry("encoder", "minilm,multilingual-minilm");
+    assertThat(form.request().common().additional()).isEmpty();
+    assertThat(form.isValid()).isTrue();
   }
 }

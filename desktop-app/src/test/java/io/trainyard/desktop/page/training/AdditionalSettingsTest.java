@@ -8,6 +8,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -19,10 +21,10 @@ import org.junit.jupiter.api.Test;
 class AdditionalSettingsTest {
   private final Translations german = new Translations(Language.GERMAN);
   private final AdditionalSettings settings =
-      new AdditionalSettings(new HyperparameterTexts(german), Hyperparameters::defaultsOf);
+      new AdditionalSettings(new HyperparameterTexts(german), ModelOptions.UNKNOWN::defaultsOf);
 
   private void type(HyperparameterDefinition<?> one, String text) {
-    settings.typed(one, ModelType.MLP).set(text);
+    settings.typed(one, ModelOption.of(ModelType.MLP)).set(text);
   }
 
   @Test
@@ -31,16 +33,17 @@ class AdditionalSettingsTest {
     type(HyperparameterCatalog.WEIGHT_DECAY, "0");
     type(HyperparameterCatalog.UNITS, "512, 256");
 
-    assertThat(settings.request(ModelType.MLP)).isEqualTo(Map.of("dropout", 0.25));
+    assertThat(settings.request(ModelOption.of(ModelType.MLP))).isEqualTo(Map.of("dropout", 0.25));
   }
 
   @Test
   void saysWhichValuesAreAllowed() {
     type(HyperparameterCatalog.DROPOUT, "7");
 
-    assertThat(settings.firstError(ModelType.MLP).orElseThrow().text(german))
+    assertThat(settings.firstError(ModelOption.of(ModelType.MLP)).orElseThrow().text(german))
         .isEqualTo("Geben Sie eine Zahl von 0 bis 0,9 ein.");
-    assertThat(settings.value(HyperparameterCatalog.DROPOUT, ModelType.MLP)).isZero();
+    assertThat(settings.value(HyperparameterCatalog.DROPOUT, ModelOption.of(ModelType.MLP)))
+        .isZero();
   }
 
   @Test
@@ -48,9 +51,9 @@ class AdditionalSettingsTest {
     type(HyperparameterCatalog.UNITS, "64");
     type(HyperparameterCatalog.DROPOUT, "0.5");
 
-    assertThat(settings.request(ModelType.MLP))
+    assertThat(settings.request(ModelOption.of(ModelType.MLP)))
         .isEqualTo(Map.of("units", List.of(64), "dropout", 0.5));
-    assertThat(settings.request(ModelType.LSTM)).isEqualTo(Map.of("dropout", 0.5));
+    assertThat(settings.request(ModelOption.of(ModelType.LSTM))).isEqualTo(Map.of("dropout", 0.5));
   }
 
   @Test
@@ -60,11 +63,11 @@ class AdditionalSettingsTest {
     type(HyperparameterCatalog.PATIENCE, "3");
 
     settings.setDataset(dataset(DatasetManifest.TABULAR_CLASSIFICATION, 10));
-    assertThat(settings.firstError(ModelType.MLP)).isEmpty();
-    assertThat(settings.request(ModelType.MLP)).isEqualTo(Map.of("patience", 3L));
+    assertThat(settings.firstError(ModelOption.of(ModelType.MLP))).isEmpty();
+    assertThat(settings.request(ModelOption.of(ModelType.MLP))).isEqualTo(Map.of("patience", 3L));
 
     settings.setDataset(dataset(DatasetManifest.TABULAR_CLASSIFICATION, 0));
-    assertThat(settings.request(ModelType.MLP)).isEmpty();
+    assertThat(settings.request(ModelOption.of(ModelType.MLP))).isEmpty();
   }
 
   @Test
@@ -72,38 +75,41 @@ class AdditionalSettingsTest {
     Hyperparameters mirrored = new Hyperparameters(1, 8, 0.1, 1, Map.of("mirror", true));
     AdditionalSettings photos =
         new AdditionalSettings(new HyperparameterTexts(german), model -> mirrored);
-    assertThat(photos.request(ModelType.CNN)).isEqualTo(Map.of("mirror", true));
+    assertThat(photos.request(ModelOption.of(ModelType.CNN))).isEqualTo(Map.of("mirror", true));
 
-    photos.typed(HyperparameterCatalog.MIRROR, ModelType.CNN).set("false");
+    photos.typed(HyperparameterCatalog.MIRROR, ModelOption.of(ModelType.CNN)).set("false");
 
-    assertThat(photos.request(ModelType.CNN)).isEqualTo(Map.of("mirror", false));
+    assertThat(photos.request(ModelOption.of(ModelType.CNN))).isEqualTo(Map.of("mirror", false));
   }
 
   @Test
   void showsTheSettingsOfARunInTheLanguageOfTheWindow() {
     type(HyperparameterCatalog.PATIENCE, "3");
 
-    settings.fill(Map.of("dropout", 0.2, "units", List.of(64, 32), "newer", 1), ModelType.MLP);
+    settings.fill(
+        Map.of("dropout", 0.2, "units", List.of(64, 32), "newer", 1),
+        ModelOption.of(ModelType.MLP));
 
-    assertThat(settings.typed(HyperparameterCatalog.DROPOUT, ModelType.MLP).get()).isEqualTo("0,2");
-    assertThat(settings.request(ModelType.MLP))
+    assertThat(settings.typed(HyperparameterCatalog.DROPOUT, ModelOption.of(ModelType.MLP)).get())
+        .isEqualTo("0,2");
+    assertThat(settings.request(ModelOption.of(ModelType.MLP)))
         .isEqualTo(Map.of("dropout", 0.2, "units", List.of(64, 32)));
   }
 
   @Test
   void suggestsAugmentationForPhotosUntilItIsEntered() {
-    assertThat(settings.suggestions(ModelType.CNN)).isEmpty();
+    assertThat(settings.suggestions(ModelOption.of(ModelType.CNN))).isEmpty();
     settings.setDataset(dataset(DatasetManifest.IMAGE_CLASSIFICATION, 10));
-    Map<String, Object> suggested = settings.suggestions(ModelType.CNN);
-    assertThat(suggested).containsEntry("mirror", true);
-    settings.typed(HyperparameterCatalog.DROPOUT, ModelType.CNN).set("0.5");
+    Map<String, Object> suggested = settings.suggestions(ModelOption.of(ModelType.CNN));
+    assertThat(suggested).containsEntry("shift", 0.1);
+    settings.typed(HyperparameterCatalog.DROPOUT, ModelOption.of(ModelType.CNN)).set("0.5");
 
-    settings.set(suggested, ModelType.CNN);
+    settings.set(suggested, ModelOption.of(ModelType.CNN));
 
-    assertThat(settings.request(ModelType.CNN))
+    assertThat(settings.request(ModelOption.of(ModelType.CNN)))
         .containsAllEntriesOf(suggested)
         .containsKey("dropout");
-    assertThat(settings.suggestions(ModelType.CNN)).isEmpty();
+    assertThat(settings.suggestions(ModelOption.of(ModelType.CNN))).isEmpty();
   }
 
   private static DatasetView dataset(String kind, long validationItems) {

@@ -10,6 +10,9 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -33,7 +36,8 @@ class CloneRequestBuilderTest {
   }
 
   private CloneRequest changes() {
-    return CloneRequestBuilder.of(parent, parent.dataset(), form.model().get(), form.request("x"));
+    return CloneRequestBuilder.of(
+        parent, parent.dataset(), form.model().get().type(), form.request("x"));
   }
 
   @Test
@@ -45,7 +49,7 @@ class CloneRequestBuilderTest {
   @Test
   void containsChangedSettings() {
     ModelType other = parent.model() == ModelType.LSTM ? ModelType.MLP : ModelType.LSTM;
-    form.model().set(other);
+    form.model().set(ModelOption.of(other));
     form.learningRate().set("0.5");
     form.tags().set("");
 
@@ -62,7 +66,7 @@ class CloneRequestBuilderTest {
   void statesADefaultThatReplacesAValueOfTheParent() {
     RunView shifted = withHyperparameters("{\"shift\":0.1,\"dropout\":0.2,\"units\":[64]}");
     form.fillFrom(shifted, "mnist");
-    form.additional().typed(HyperparameterCatalog.SHIFT, ModelType.CNN).set("");
+    form.additional().typed(HyperparameterCatalog.SHIFT, ModelOption.of(ModelType.CNN)).set("");
 
     CloneRequest changes =
         CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.request("x"));
@@ -74,7 +78,7 @@ class CloneRequestBuilderTest {
   void anotherModelTypeDoesNotInheritTheUnits() {
     RunView small = withHyperparameters("{\"dropout\":0.2,\"units\":[64],\"filters\":[8]}");
     form.fillFrom(small, "mnist");
-    form.model().set(ModelType.MLP);
+    form.model().set(ModelOption.of(ModelType.MLP));
 
     CloneRequest changes = CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.request("x"));
 
@@ -97,5 +101,35 @@ class CloneRequestBuilderTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Test
+  void keepsTheLayersOfTheParentWhenTheDatasetHasOtherDefaults() {
+    RunView plain = withHyperparameters("{}");
+    form.fillFrom(plain, "own");
+    form.useDefaults(SampleOptions.photos(), 120);
+
+    assertThat(CloneRequestBuilder.of(plain, "own", ModelType.CNN, form.request("x")).additional())
+        .isEmpty();
+  }
+
+  @Test
+  void keepsTheEncoderOfTheParentUnlessTheUserChoosesThePlainMlp() {
+    RunView fast =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            run ->
+                ((ObjectNode) run.put("model", "MLP").get("hyperparameters"))
+                    .put("encoder", "resnet18"));
+    form.fillFrom(fast, "own");
+    form.useDefaults(ModelOptions.UNKNOWN, 0);
+    form.useDefaults(SampleOptions.photos(), 120);
+    assertThat(CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.request("x")).additional())
+        .isEmpty();
+
+    form.choose(ModelOption.of(ModelType.MLP));
+    assertThat(CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.request("x")).additional())
+        .isEqualTo(Map.of("encoder", "none"));
   }
 }

@@ -18,14 +18,18 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -256,5 +260,40 @@ class NewTrainingPageTest {
 
   private static Button start(NewTrainingPage page) {
     return (Button) find(page, "#start");
+  }
+
+  @Test
+  void selectsAndExplainsTheRecommendedEncoderForPhotos() throws Exception {
+    ModelOptions photos = SampleOptions.photos();
+    master
+        .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
+        .on(
+            "/api/v1/datasets/id/defaults",
+            new DatasetDefaultsView("id", photos.models(), photos.recommendation()))
+        .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+    WaitForAsyncUtils.asyncFx(
+            () -> {
+              NewTrainingPage page = page();
+              page.trainOn("own");
+              page.onShown();
+              window.tasks().doAll();
+
+              assertThat(((Label) find(page, "#choice")).getText())
+                  .contains("encoder dinov2-small")
+                  .endsWith("about 20 s the first time.");
+              assertThat(((ComboBox<?>) find(page, "#setting-encoder")).getItems())
+                  .extracting(String::valueOf)
+                  .containsExactly("dinov2-small", "resnet18");
+              assertThat(find(page, "#setting-mirror")).isNull();
+              assertThat(texts(page))
+                  .contains("Units 128 · Filters 8, 16, 32, 64")
+                  .noneMatch(text -> text.contains("MNIST"));
+
+              start(page).fire();
+              window.tasks().doAll();
+            })
+        .get();
+
+    assertThat(master.requests()).contains("POST /send_task/auto");
   }
 }

@@ -2,17 +2,21 @@ package io.trainyard.desktop.page.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NewTrainingViewModelTest {
@@ -30,7 +34,7 @@ class NewTrainingViewModelTest {
   void replacesDefaultsButKeepsInputWhenTheModelChanges() {
     form.batchSize().set("64");
 
-    form.model().set(ModelType.LSTM);
+    form.model().set(ModelOption.of(ModelType.LSTM));
 
     assertThat(form.learningRate().get()).isEqualTo("0,002");
     assertThat(form.epochs().get()).isEqualTo("3");
@@ -75,7 +79,7 @@ class NewTrainingViewModelTest {
   void usesTheDefaultLearningRateOfEachModelInARace() {
     form.seed().set("7");
 
-    TaskRequest other = form.raceRequest(ModelType.LSTM, "x", "race-1");
+    TaskRequest other = form.raceRequest(ModelOption.of(ModelType.LSTM), "x", "race-1");
 
     assertThat(other.seed()).isEqualTo(7);
     assertThat(other.learningRate()).isEqualTo(0.002);
@@ -92,22 +96,23 @@ class NewTrainingViewModelTest {
     assertThat(form.firstError()).isEqualTo(form.tagsError());
   }
 
-  private static DatasetDefaultsView tableDefaults() {
-    return new DatasetDefaultsView(
-        "id",
+  private static ModelOptions tableDefaults() {
+    return new ModelOptions(
+        null,
         List.of(
             new ModelDefaultsView(ModelType.MLP, new Hyperparameters(72, 8, 0.001, 42), null),
-            new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")));
+            new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")),
+        null);
   }
 
   @Test
   void selectsTheRecommendedModelAndItsDefaultsForTheDataset() {
     form.useDefaults(tableDefaults(), 129);
 
-    assertThat(form.model().get()).isEqualTo(ModelType.MLP);
+    assertThat(form.model().get()).isEqualTo(ModelOption.of(ModelType.MLP));
     assertThat(form.epochs().get()).isEqualTo("72");
     assertThat(form.batchSize().get()).isEqualTo("8");
-    assertThat(form.unsuitableReason(ModelType.CNN)).contains("CNN needs images.");
+    assertThat(form.unsuitableReason(ModelOption.of(ModelType.CNN))).contains("CNN needs images.");
   }
 
   @Test
@@ -124,9 +129,9 @@ class NewTrainingViewModelTest {
   void aModelThatCannotLearnTheDatasetCannotBeChosen() {
     form.useDefaults(tableDefaults(), 129);
 
-    form.choose(ModelType.CNN);
+    form.choose(ModelOption.of(ModelType.CNN));
 
-    assertThat(form.model().get()).isEqualTo(ModelType.MLP);
+    assertThat(form.model().get()).isEqualTo(ModelOption.of(ModelType.MLP));
   }
 
   @Test
@@ -155,5 +160,57 @@ class NewTrainingViewModelTest {
     form.useDefaults(tableDefaults(), 129);
 
     assertThat(form.iterationsPerEpoch()).contains(17L);
+  }
+
+  @Test
+  void leavesTheRecommendedEncoderToTheMasterAndSendsOnlyChanges() {
+    form.useDefaults(SampleOptions.photos(), 120);
+    form.epochs().set("7");
+    form.additional().typed(HyperparameterCatalog.DROPOUT, ModelOption.PRETRAINED).set("0,35");
+
+    assertThat(form.leavesModelOpen()).isTrue();
+    assertThat(form.openRequest("x"))
+        .isEqualTo(
+            new TaskRequest(
+                "mnist", 7, null, null, 42L, null, "x", List.of(), null, Map.of("dropout", 0.35)));
+  }
+
+  @Test
+  void namesAnEncoderThatTheUserHasChosenUntilItDoesNotFit() {
+    form.useDefaults(SampleOptions.photos(), 120);
+    form.additional().typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED).set("resnet18");
+
+    assertThat(form.leavesModelOpen()).isFalse();
+    assertThat(form.request("x").additional()).containsEntry("encoder", "resnet18");
+
+    form.useDefaults(SampleOptions.texts(), 120);
+    assertThat(form.request("x").additional()).containsEntry("encoder", "minilm");
+  }
+
+  @Test
+  void theMlpLearnsFromScratchAndOnlyItAugments() {
+    ModelOption mlp = ModelOption.of(ModelType.MLP);
+    form.useDefaults(SampleOptions.photos(), 120);
+    form.choose(mlp);
+    form.additional().typed(HyperparameterCatalog.SHIFT, mlp).set("0,1");
+
+    assertThat(form.leavesModelOpen()).isFalse();
+    assertThat(form.request("x").additional()).isEqualTo(Map.of("shift", 0.1));
+    assertThat(form.raceRequest(ModelOption.PRETRAINED, "x", "race").additional())
+        .containsKey("encoder")
+        .doesNotContainKey("shift");
+  }
+
+  @Test
+  void recommendsAgainForTheDatasetOfALaterTraining() {
+    form.choose(ModelOption.of(ModelType.LSTM));
+    form.dataset().set("first");
+    form.useDefaults(SampleOptions.photos(), 120);
+    assertThat(form.model().get().type()).isEqualTo(ModelType.LSTM);
+
+    form.forgetParent();
+    form.dataset().set("second");
+    form.useDefaults(SampleOptions.photos(), 120);
+    assertThat(form.model().get()).isEqualTo(ModelOption.PRETRAINED);
   }
 }

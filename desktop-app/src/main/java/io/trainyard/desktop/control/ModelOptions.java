@@ -1,0 +1,94 @@
+package io.trainyard.desktop.control;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What can be trained on a dataset, with which defaults, and what the master recommends.
+ *
+ * @param dataset null if it is not stored yet
+ * @param models the best model type from scratch comes first
+ * @param recommendation null from a master that has no encoders
+ */
+public record ModelOptions(
+    @Nullable DatasetView dataset,
+    List<ModelDefaultsView> models,
+    @Nullable Recommendation recommendation) {
+  /** For a dataset that is not stored yet. */
+  public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null);
+
+  public ModelOptions {
+    models = List.copyOf(models);
+  }
+
+  public static ModelOptions of(DatasetView dataset, DatasetDefaultsView defaults) {
+    return new ModelOptions(dataset, defaults.models(), defaults.recommended());
+  }
+
+  /** The option to select for a user who has chosen none. */
+  public ModelOption best() {
+    if (recommendation != null) {
+      return ModelOption.of(recommendation.model(), recommendation.hyperparameters());
+    }
+    return ModelOption.of(models.isEmpty() ? ModelType.CNN : models.get(0).model());
+  }
+
+  /** The encoders that take the items of the dataset. */
+  public List<Encoder> encoders() {
+    return Stream.of(Encoder.values()).filter(this::fits).toList();
+  }
+
+  private boolean fits(Encoder encoder) {
+    if (dataset == null || recommendation == null) {
+      return false;
+    }
+    return switch (encoder.input()) {
+      case TEXTS -> !dataset.textColumns().isEmpty();
+      case PICTURES ->
+          dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
+              && isGreyOrColour(dataset.itemShape());
+    };
+  }
+
+  private static boolean isGreyOrColour(List<Integer> shape) {
+    return shape.size() == 2 || (shape.size() == 3 && (shape.get(2) == 1 || shape.get(2) == 3));
+  }
+
+  /** Whether a form lists the option. It lists an unsuitable model type with its reason. */
+  public boolean offers(ModelOption option) {
+    return !option.pretrained() || !encoders().isEmpty();
+  }
+
+  /** What the master says about a model type that cannot learn the dataset. */
+  public Optional<ModelDefaultsView> reasonAgainst(ModelOption option) {
+    return fromScratch(option).filter(known -> known.reason() != null);
+  }
+
+  /** The settings of a run without input; with a pretrained option, they name the encoder. */
+  public Hyperparameters defaultsOf(ModelOption option) {
+    if (recommendation != null && option.equals(best())) {
+      return recommendation.hyperparameters();
+    } else if (dataset != null && option.pretrained() && offers(option)) {
+      return Hyperparameters.defaultsOf(encoders().get(0), dataset);
+    }
+    return fromScratch(option)
+        .map(ModelDefaultsView::hyperparameters)
+        .orElseGet(() -> Hyperparameters.defaultsOf(option.type()));
+  }
+
+  private Optional<ModelDefaultsView> fromScratch(ModelOption option) {
+    return models.stream()
+        .filter(known -> ModelOption.of(known.model()).equals(option))
+        .findFirst();
+  }
+}

@@ -1,0 +1,76 @@
+package io.trainyard.desktop.page;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.control.ModelOptions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** What a master answers about datasets for which it recommends an encoder. */
+public final class SampleOptions {
+  public static final ModelChoice CHOICE =
+      new ModelChoice(
+          "Chose dinov2-small.",
+          List.of(
+              CodedReason.of(ReasonCode.CHOSE_PHOTO_ENCODER, "dinov2-small"),
+              CodedReason.of(ReasonCode.ENCODING_SECONDS, 150, 20)));
+
+  private SampleOptions() {}
+
+  /** Large photos, for which the CNN has more convolutions than usual. */
+  public static ModelOptions photos() {
+    Hyperparameters cnn =
+        new Hyperparameters(30, 16, 0.001, 42, Map.of("filters", List.of(8, 16, 32, 64)));
+    return options(
+        dataset(DatasetManifest.IMAGE_CLASSIFICATION, List.of(224, 224, 3), List.of()),
+        Encoder.DINOV2_SMALL,
+        new ModelDefaultsView(ModelType.CNN, cnn, null));
+  }
+
+  public static ModelOptions texts() {
+    return options(
+        dataset(DatasetManifest.TABULAR_CLASSIFICATION, List.of(1), List.of("review")),
+        Encoder.MINILM,
+        new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures."));
+  }
+
+  private static ModelOptions options(DatasetView dataset, Encoder best, ModelDefaultsView cnn) {
+    return new ModelOptions(
+        dataset,
+        List.of(cnn),
+        new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE));
+  }
+
+  private static DatasetView dataset(String kind, List<Integer> shape, List<String> texts) {
+    return new DatasetView(
+        "id",
+        "own",
+        "upload",
+        false,
+        Instant.EPOCH,
+        shape,
+        2,
+        List.of("a", "b"),
+        120,
+        15,
+        15,
+        1,
+        1,
+        1,
+        1,
+        List.of(),
+        kind,
+        List.of(),
+        List.of(),
+        texts);
+  }
+}
