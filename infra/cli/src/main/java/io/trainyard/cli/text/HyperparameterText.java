@@ -4,7 +4,6 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats the values of hyperparameters that a map holds by key. */
@@ -16,17 +15,6 @@ public final class HyperparameterText {
     return values.entrySet().stream()
         .map(entry -> name(entry.getKey()) + " " + value(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining("; "));
-  }
-
-  /** Such as {@code --dropout 0.2 --units 64,32}. */
-  public static String options(Map<String, Object> values) {
-    return HyperparameterCatalog.all().stream()
-        .flatMap(
-            known ->
-                Optional.ofNullable(values.get(known.key()))
-                    .map(value -> known.option() + " " + value(known.key(), value))
-                    .stream())
-        .collect(Collectors.joining(" "));
   }
 
   /** Such as {@code learning rate}. A newer cluster may have keys that this program lacks. */

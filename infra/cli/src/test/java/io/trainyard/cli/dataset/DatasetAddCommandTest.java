@@ -354,7 +354,7 @@ class DatasetAddCommandTest {
         .contains("--test-share must be above 0")
         .contains("--column must be NAME=USE, not \"age\".")
         .contains(
-            "\"text\" is no use of a column; there are number, yes-no, date, category, class,")
+            "\"prose\" is no use of a column; there are number, yes-no, date, category, class,")
         .contains("--decimal must be comma or point, not \"dot\".")
         .contains("--name is missing.");
   }

@@ -75,6 +75,17 @@ class SearchCommandTest {
   }
 
   @Test
+  void leavesTheModelTypeToTheClusterIfADatasetIsGiven() {
+    accepting(ExampleSearches.paused());
+
+    assertThat(cluster.run("search", "--dataset", "mnist", "--set", "filters=8/16", "--detach"))
+        .as(cluster.err())
+        .isZero();
+
+    assertThat(bodies).singleElement().asString().startsWith("{\"model\":\"auto\",");
+  }
+
+  @Test
   void printsOneJsonObjectPerChangeOfATrial() throws Exception {
     accepting(ExampleSearches.paused(), ExampleSearches.paused(), ExampleSearches.finished());
 
