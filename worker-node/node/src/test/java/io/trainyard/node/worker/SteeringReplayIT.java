@@ -2,7 +2,6 @@ package io.trainyard.node.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.Started;
@@ -16,41 +15,15 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.data.synthetic.SyntheticDigits;
-import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.cache.RedisCache;
-import io.trainyard.node.dataset.DatasetCatalog;
-import io.trainyard.node.dataset.DatasetLoader;
-import io.trainyard.node.dataset.DatasetMemoryLimits;
-import io.trainyard.node.dataset.DatasetsService;
-import io.trainyard.node.dataset.MnistFinder;
-import io.trainyard.node.dataset.StagingConfig;
-import io.trainyard.node.dataset.SyntheticDigitDataset;
-import io.trainyard.node.helper.RedisExchange;
-import io.trainyard.node.messaging.KafkaTestBroker;
-import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.MnistSourceChoice;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
-import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.testing.CassandraTables;
 import io.trainyard.node.testing.RealServices;
 import io.trainyard.node.testing.RealServicesExtension;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,8 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SteeringReplayIT {
   private static final int STEERED_BEFORE_STEP = 12;
   private static final double RATE = 0.02;
-
-  private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
   @TempDir static Path folder;
 
@@ -137,55 +108,11 @@ class SteeringReplayIT {
   }
 
   private void onWorker(RealServices services, WorkerTest test) throws Exception {
-    ExecutorService background = Executors.newSingleThreadExecutor();
-    try (KafkaTestBroker kafka = KafkaTestBroker.start(Files.createTempDirectory(folder, "kafka"));
-        TelemetrySender telemetry = new TelemetrySender(kafka.clients(), meters);
-        CassandraSession session = services.cassandra(meters);
-        RedisCache redis = services.redis(meters);
-        RedisExchange exchange = new RedisExchange(services.redisSettings(Duration.ofSeconds(1)))) {
-      CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
-      BlobStore blobs = new BlobStore(session, Clock.systemUTC(), meters);
-      DatasetTable table = new DatasetTable(session);
-      BlobCache cache = new BlobCache(redis, blobs, meters);
-      String dataset = store(table, blobs, cache);
-      try (DatasetLoader data =
-          new DatasetLoader(
-              new DatasetCatalog(table, blobs),
-              cache,
-              new DatasetMemoryLimits(1L << 30, 32),
-              folder)) {
-        EngineTrainingBackend.TrainingResources resources =
-            new EngineTrainingBackend.TrainingResources(
-                "worker-1",
-                data,
-                blobs,
-                telemetry,
-                meters,
-                Clock.systemUTC(),
-                background,
-                exchange,
-                file -> {
-                  throw new AssertionError("an MLP from scratch needs no weights");
-                });
-        test.run(resources, dataset);
-      }
-    } finally {
-      background.shutdown();
-    }
-  }
-
-  private static String store(DatasetTable table, BlobStore blobs, BlobCache cache) {
-    DatasetsService datasets =
-        new DatasetsService(
-            table,
-            blobs,
-            cache,
-            new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
-            new SyntheticDigitDataset(new SyntheticDigits(2_000, 1), new SyntheticDigits(500, 2)),
-            dataset -> List.of(),
-            new StagingConfig(folder, 0),
-            Clock.systemUTC());
-    return datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id();
+    RealWorker.run(
+        services,
+        folder,
+        (resources, datasets) ->
+            test.run(resources, datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id()));
   }
 
   private static AttemptSpec attemptSpec(RunScenario scenario, int attempt, String dataset) {
@@ -200,73 +127,14 @@ class SteeringReplayIT {
       EngineTrainingBackend.TrainingResources resources,
       @Nullable Steering toRequest)
       throws Exception {
-    RecordingSessionListener listener = new RecordingSessionListener(toRequest);
-    EngineTrainingSession session = new EngineTrainingSession(attemptSpec, listener, resources);
-    listener.session = session;
-    session.run();
-    return listener;
-  }
-
-  /** Records the events of one training. Runs on the training thread. */
-  private static final class RecordingSessionListener implements TrainingSessionListener {
-    private final @Nullable Steering toRequest;
-    private final CompletableFuture<SessionOutcome> outcome = new CompletableFuture<>();
-    private @Nullable TrainingSession session;
-    private final List<Checkpoint> saved = new CopyOnWriteArrayList<>();
-    private long resumedFrom;
-    private int steps;
-    private long appliedAfter = -1;
-
-    private RecordingSessionListener(@Nullable Steering toRequest) {
-      this.toRequest = toRequest;
-    }
-
-    private String model() throws Exception {
-      SessionOutcome last = outcome.get(1, TimeUnit.MINUTES);
-      assertThat(last).isInstanceOf(SessionOutcome.Finished.class);
-      return ((SessionOutcome.Finished) last).result().modelId();
-    }
-
-    private TrainingSession session() {
-      return Optional.ofNullable(session).orElseThrow();
-    }
-
-    @Override
-    public void ready(TrainingStart start) {
-      resumedFrom = start.resumedFrom();
-      session().begin();
-    }
-
-    @Override
-    public boolean mayTrain() {
-      steps++;
-      if (toRequest != null && steps == STEERED_BEFORE_STEP) {
-        session().steer(List.of(toRequest));
-      }
-      return true;
-    }
-
-    @Override
-    public void steeringApplied(long request, long iteration) {
-      if (toRequest != null) {
-        appliedAfter = iteration;
-      }
-    }
-
-    @Override
-    public void epochValidated(int epoch, Score score, double loss) {
-      assertThat(epoch).isPositive();
-    }
-
-    @Override
-    public void checkpointSaved(Checkpoint checkpoint) {
-      assertThat(checkpoint.iteration()).isPositive();
-      saved.add(checkpoint);
-    }
-
-    @Override
-    public void ended(SessionOutcome last) {
-      outcome.complete(last);
-    }
+    AtomicInteger steps = new AtomicInteger();
+    return RecordingSessionListener.train(
+        attemptSpec,
+        resources,
+        session -> {
+          if (toRequest != null && steps.incrementAndGet() == STEERED_BEFORE_STEP) {
+            session.steer(List.of(toRequest));
+          }
+        });
   }
 }
