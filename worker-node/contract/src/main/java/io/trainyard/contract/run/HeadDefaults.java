@@ -2,23 +2,52 @@ package io.trainyard.contract.run;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 
-/** The default hyperparameters of the small MLP that learns from embeddings. */
+/**
+ * The default hyperparameters of the small MLP that learns from embeddings. With more inputs than
+ * items, most of its random initial weights would never change, and would be noise on new items. A
+ * high rate with weight decay erases them, so that it does as well as logistic regression.
+ */
 final class HeadDefaults {
+  private static final double LEARNING_RATE = 0.01;
+  private static final int BATCH_SIZE = 32;
+  private static final int FEWEST_ITERATIONS = 200;
+  private static final int FEWEST_EPOCHS = 10;
+  private static final int MOST_EPOCHS = 100;
+  private static final int FEWEST_UNITS = 32;
+  private static final int MOST_UNITS = 256;
+
+  /** The loss is a mean, so the same prior needs less decay when there are more items. */
+  private static final double DECAY_TIMES_ITEMS = 15;
+
+  private static final double MOST_DECAY = 0.3;
+
   private HeadDefaults() {}
 
   static Hyperparameters of(Encoder encoder, DatasetView dataset) {
-    Hyperparameters sized = Hyperparameters.defaultsOf(ModelType.MLP, dataset);
+    long items = Math.max(1, dataset.trainingItems());
+    int batchSize = (int) Math.min(BATCH_SIZE, Long.highestOneBit(items));
+    double enough = Math.ceil(FEWEST_ITERATIONS / Math.ceil((double) items / batchSize));
+    int units = Math.min(MOST_UNITS, Integer.highestOneBit(2 * dataset.classes()));
     return new Hyperparameters(
-        sized.epochs(),
-        sized.batchSize(),
-        sized.learningRate(),
-        sized.seed(),
+        (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, enough)),
+        batchSize,
+        LEARNING_RATE,
+        ModelType.MLP.defaults.seed(),
         Map.of(
             HyperparameterCatalog.ENCODER.key(), encoder.key(),
-            HyperparameterCatalog.UNITS.key(), List.of(256),
+            HyperparameterCatalog.UNITS.key(), List.of(Math.max(FEWEST_UNITS, units)),
+            HyperparameterCatalog.WEIGHT_DECAY.key(), weightDecay(items),
             HyperparameterCatalog.SCHEDULE.key(), "cosine"));
+  }
+
+  /** Rounded to one digit, because users see it. */
+  private static double weightDecay(long items) {
+    double decay = Math.min(MOST_DECAY, DECAY_TIMES_ITEMS / items);
+    return BigDecimal.valueOf(decay).round(new MathContext(1)).doubleValue();
   }
 }
