@@ -1,6 +1,6 @@
 package io.trainyard.engine.onnx;
 
-import io.trainyard.contract.codec.Json;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -58,11 +58,12 @@ final class ExampleRowCode {
   }
 
   /**
-   * Three backticks would end the program in the README. Not {@link Json#bytes}, which writes an
+   * Three backticks would end the program in the README. Not with {@code Json}, which writes an
    * emoji as two escapes that Python does not join.
    */
   static String text(String value) {
-    return Json.text(value).replace("`", "\\u0060");
+    return ("\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + "\"")
+        .replace("`", "\\u0060");
   }
 
   static String ascii(String source) {

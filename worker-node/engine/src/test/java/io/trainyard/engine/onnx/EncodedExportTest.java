@@ -55,6 +55,10 @@ class EncodedExportTest {
             .toList();
 
     assertExportAnswers(EncodedSample.row(Encoder.NONE, others), "onnxruntime");
+
+    assertThat(Files.readString(folder.resolve("classify.py")))
+        .as("emoji stay whole")
+        .contains("😀");
   }
 
   @Test
