@@ -217,7 +217,7 @@ class StreamedSplitDataTest {
       ByteBuffer raw = ByteBuffer.allocate((end - first) * ITEM_BYTES);
       IntStream.range(first, end)
           .forEach(item -> raw.putShort((short) (item % 10)).putFloat(item).putFloat(item / 7f));
-      Chunk chunk = new Chunk(raw.array(), NumberFormat.FLOAT, 2);
+      Chunk chunk = new Chunk(raw.array(), NumberFormat.FLOAT, 2, TextSlots.NONE);
       loaded.add(new WeakReference<>(chunk));
       return chunk;
     }

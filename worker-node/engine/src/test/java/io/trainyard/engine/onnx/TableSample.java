@@ -80,6 +80,6 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
   /** The probabilities that the network itself gives for these rows. */
   float[][] predictions(TrainedModel model) {
     PredictionRowEncoder encoder = new PredictionRowEncoder(preparation);
-    return model.predictNumbers(rows.stream().map(encoder::encode).toList());
+    return model.predictNumbers(rows.stream().map(row -> encoder.encode(row).numbers()).toList());
   }
 }
