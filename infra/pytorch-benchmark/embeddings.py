@@ -74,7 +74,7 @@ def of_pictures(model: Any, request: Request) -> Computation:
 
     def compute() -> torch.Tensor:
         pixels = torch.stack([normalised(p, request["rows"], request["columns"]) for p in pictures])
-        outputs = [model(batch) for batch in pixels.split(PICTURES_IN_BATCH)]
+        outputs = [model(batch) for batch in torch.split(pixels, PICTURES_IN_BATCH)]
         return torch.cat([getattr(output, "pooler_output", output) for output in outputs])
 
     return compute
@@ -99,7 +99,8 @@ def of_texts(model: Any, request: Request) -> Computation:
     def compute() -> torch.Tensor:
         # Sorted by length, as sentence-transformers does to save padding.
         order = torch.tensor([len(text) for text in texts]).argsort()
-        means = [mean_states([texts[i] for i in batch]) for batch in order.split(TEXTS_IN_BATCH)]
+        batches = torch.split(order, TEXTS_IN_BATCH)
+        means = [mean_states([texts[i] for i in batch]) for batch in batches]
         return torch.cat(means)[order.argsort()]
 
     return compute

@@ -78,17 +78,23 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     return layers.withLength(embeddings, Math.sqrt(size()));
   }
 
-  /** With Pillow's bicubic filter, which the publishers use. */
+  /**
+   * As the publishers do with Pillow: bicubic, first the columns and then the rows, each time
+   * rounded to bytes. DINOv2 notices even the rounding.
+   */
   private String resized(OnnxGraph graph, String pictures) {
-    if (scaled(0) == picture.length(0) && scaled(1) == picture.length(1)) {
-      return pictures;
-    }
+    String wide =
+        scaled(1) == picture.length(1)
+            ? pictures
+            : resized(graph, pictures, picture.length(0), scaled(1));
+    return scaled(0) == picture.length(0) ? wide : resized(graph, wide, scaled(0), scaled(1));
+  }
+
+  private static String resized(OnnxGraph graph, String pictures, int rows, int columns) {
     String items = graph.add("Shape", List.of(pictures), OnnxAttribute.of("end", 2));
     String shape =
         graph.add(
-            "Concat",
-            List.of(items, graph.integers(scaled(0), scaled(1))),
-            OnnxAttribute.of("axis", 0));
+            "Concat", List.of(items, graph.integers(rows, columns)), OnnxAttribute.of("axis", 0));
     String resized =
         graph.add(
             "Resize",
@@ -97,8 +103,10 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
             OnnxAttribute.of("antialias", 1),
             OnnxAttribute.of("exclude_outside", 1),
             OnnxAttribute.ofFloat("cubic_coeff_a", -0.5f));
-    return graph.add(
-        "Clip", List.of(resized, graph.floats(List.of(), 0), graph.floats(List.of(), 1)));
+    String white = graph.floats(List.of(), 255);
+    String bytes = graph.add("Round", List.of(graph.add("Mul", List.of(resized, white))));
+    String clipped = graph.add("Clip", List.of(bytes, graph.floats(List.of(), 0), white));
+    return graph.add("Div", List.of(clipped, white));
   }
 
   /** The length of a side as the encoder sees it. */
