@@ -58,11 +58,11 @@ final class ModelsTable extends TableView<ModelRow> {
     showEmpty();
     getColumns().add(tryColumn());
     getColumns().add(column(texts.get("models.column.model"), 170, 140, ModelRow::name, "strong"));
-    getColumns().add(column(texts.get("models.column.kind"), 150, 60, ModelRow::kindText));
+    getColumns().add(column(texts.get("models.column.kind"), 160, 60, ModelRow::kindText));
     getColumns().add(column(texts.get("models.column.dataset"), 170, 100, ModelRow::dataset));
     TableColumn<ModelRow, ModelRow> score = scoreColumn();
     getColumns().add(score);
-    getColumns().add(number("models.column.size", 74, this::size, ModelRow::bytes, "number"));
+    getColumns().add(number("models.column.size", 86, this::size, ModelRow::bytes, "number"));
     getColumns().add(labelsColumn());
     getColumns()
         .add(

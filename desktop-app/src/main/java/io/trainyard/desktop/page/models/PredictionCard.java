@@ -138,7 +138,8 @@ final class PredictionCard extends VBox {
     if (state instanceof PredictionState.Predicting) {
       return texts.get(hasEncoder() ? "models.askingEncoder" : "models.asking");
     }
-    return texts.get("models.nothingToAsk");
+    return texts.get(
+        prediction.details().get().isEmpty() ? "models.loading" : "models.nothingToAsk");
   }
 
   private boolean hasEncoder() {

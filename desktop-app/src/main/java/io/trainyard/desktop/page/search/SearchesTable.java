@@ -69,7 +69,7 @@ final class SearchesTable {
         RowColumns.text(texts.get("search.name"), 150, SearchTexts::name, "strong"),
         RowColumns.text(
             texts.get("search.model"),
-            140,
+            160,
             search -> RunTexts.model(search.model(), search.encoder())),
         RowColumns.text(texts.get("search.dataset"), 110, this::dataset),
         RowColumns.state(texts.get("search.column.state"), 104, searchTexts::state),

@@ -39,6 +39,7 @@ final class DatasetChoice {
   private final VBox node = new VBox(6, box, facts, choice);
   private List<DatasetView> stored = List.of();
   private boolean loaded;
+  private boolean awaitsDefaults;
 
   /**
    * Creates the choice.
@@ -125,6 +126,8 @@ final class DatasetChoice {
       useUsualDefaults();
       return;
     }
+    awaitsDefaults = true;
+    onChange.run();
     String id = dataset.get().id();
     context
         .tasks()
@@ -135,7 +138,13 @@ final class DatasetChoice {
                 .onFailure(failure -> useUsualDefaults()));
   }
 
+  /** Whether the form may still have the model and the defaults of another dataset. */
+  boolean awaitsDefaults() {
+    return awaitsDefaults;
+  }
+
   private void useUsualDefaults() {
+    awaitsDefaults = false;
     form.useDefaults(ModelOptions.UNKNOWN, 0);
     onChange.run();
   }
@@ -146,6 +155,7 @@ final class DatasetChoice {
         .filter(dataset -> dataset.id().equals(defaults.dataset()))
         .ifPresent(
             dataset -> {
+              awaitsDefaults = false;
               form.useDefaults(ModelOptions.of(dataset, defaults), dataset.trainingItems());
               onChange.run();
             });

@@ -258,8 +258,8 @@ public final class NewTrainingPage implements Page {
   private void updateButtons() {
     Optional<Fault> error = form.firstError();
     boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
-    start.setDisable(error.isPresent() || sending || !up);
-    race.setDisable(error.isPresent() || sending || !up);
+    start.setDisable(error.isPresent() || sending || !up || dataset.awaitsDefaults());
+    race.setDisable(start.isDisable());
     int racers = form.racers().size();
     race.setText(texts.get("training.race", racers));
     race.setVisible(racers > 1 && form.parent().isEmpty());

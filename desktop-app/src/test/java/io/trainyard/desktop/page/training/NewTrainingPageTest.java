@@ -289,6 +289,10 @@ class NewTrainingPageTest {
                   .contains("Units 128 · Filters 8, 16, 32, 64")
                   .noneMatch(text -> text.contains("MNIST"));
 
+              page.trainOn("mnist");
+              page.trainOn("own");
+              assertThat(start(page).isDisabled()).as("until the defaults are known").isTrue();
+              window.tasks().doAll();
               start(page).fire();
               window.tasks().doAll();
             })
