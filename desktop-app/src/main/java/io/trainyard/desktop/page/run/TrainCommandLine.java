@@ -16,6 +16,7 @@ final class TrainCommandLine {
       Set.of(
           HyperparameterCatalog.UNITS,
           HyperparameterCatalog.FILTERS,
+          HyperparameterCatalog.WEIGHT_DECAY,
           HyperparameterCatalog.SCHEDULE);
 
   private TrainCommandLine() {}

@@ -31,6 +31,7 @@ class TrainCommandLineTest {
     assertThat(TrainCommandLine.of(run))
         .isEqualTo(
             "trainyard train mlp --dataset flowers --epochs 5 --batch-size 64"
-                + " --learning-rate 0.00001 --seed 7 --units 64,32 --optimizer sgd --schedule constant --mirror true");
+                + " --learning-rate 0.00001 --seed 7 --units 64,32 --optimizer sgd --weight-decay 0"
+                + " --schedule constant --mirror true");
   }
 }
