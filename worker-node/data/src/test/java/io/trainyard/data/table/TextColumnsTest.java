@@ -130,11 +130,13 @@ class TextColumnsTest {
   }
 
   @Test
-  void refusesTooManyTexts() {
+  void refusesTooManyTextsOnlyIfTheUserAsksForThem() throws IOException {
     String table =
         lines("a,b,c,d,e,f,g,h,i,label\n", 30, i -> (sentence(i) + ",").repeat(9) + label(i));
 
-    assertThatThrownBy(() -> tables.read(table))
+    assertThat(String.join("", textColumns(table))).isEqualTo("abcdefgh");
+    assertThat(String.join("", textColumns(table, "textColumns=[9]"))).isEqualTo("abcdefgi");
+    assertThatThrownBy(() -> tables.read(table, "textColumns=[1,2,3,4,5,6,7,8,9]"))
         .hasMessageContaining("9 columns of texts, but at most 8");
   }
 
@@ -157,6 +159,18 @@ class TextColumnsTest {
       assertThat(TableFixture.texts(table.training()))
           .hasSize(30)
           .startsWith(sentence(0) + "\nand wet");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\t"})
+  void readsAFileWithTabsInWhichEachRowQuotesASeparator(String separator) throws IOException {
+    IntFunction<String> text = i -> sentence(i) + separator + "and wet";
+    String table =
+        lines("size\tc\tlabel\n", 30, i -> i % 7 + ".5\t\"" + text.apply(i) + "\"\t" + label(i));
+
+    try (ParsedDataset read = tables.read(table)) {
+      assertThat(TableFixture.texts(read.training())).hasSize(30).startsWith(text.apply(0));
     }
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.data.table.column;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
@@ -163,9 +164,22 @@ public final class ColumnDetection {
         columns.stream()
             .map(column -> column.index() == classes ? column.asClass() : judge(column))
             .toList();
-    List<TableColumn> used = withOnlyText(judged);
+    List<TableColumn> used = withinTextLimit(withOnlyText(judged), columns);
     TextDetection.checkCount(used);
     return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
+  }
+
+  /** Texts past the limit are judged like other words, unless the user asked for them. */
+  private List<TableColumn> withinTextLimit(List<TableColumn> judged, List<TableColumn> plain) {
+    List<TableColumn> used = new ArrayList<>(judged);
+    int room = TextColumn.MAX_COLUMNS - askedTexts.size();
+    for (int i = 0; i < used.size(); i++) {
+      TableColumn column = used.get(i);
+      if (column.text() && !askedTexts.contains(column.index()) && --room < 0) {
+        used.set(i, judgeValues(plain.get(i)));
+      }
+    }
+    return used;
   }
 
   /** Short or repeated texts count, too, if nothing else can be learned from. */
@@ -274,11 +288,13 @@ public final class ColumnDetection {
     if (asked != null) {
       return asked == ColumnUse.LEFT_OUT ? column.leftOut(null) : column;
     }
+    TableColumn judged = judgeValues(column);
+    return TextDetection.isText(column, judged.isInput()) ? column.asText() : judged;
+  }
+
+  private TableColumn judgeValues(TableColumn column) {
     boolean named = !layout.unnamed().get(column.index());
     String reason = UninformativeColumns.reason(column, layout.header(), named);
-    if (TextDetection.isText(column, reason == null)) {
-      return column.asText();
-    }
     return reason == null ? column : column.leftOut(reason);
   }
 

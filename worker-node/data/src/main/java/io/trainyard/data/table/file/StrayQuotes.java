@@ -2,16 +2,16 @@ package io.trainyard.data.table.file;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.util.HashMap;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
 
 /**
  * Finds files with tabs whose quotes are part of the texts. Programs that join cells with tabs do
  * not quote them, and a text that starts with a quote would swallow the lines below it. Used once.
  */
 final class StrayQuotes {
-  private final Map<Integer, Long> linesByTabs = new HashMap<>();
+  /** Those of the first line that has any, which is the header or a row. */
+  private int tabsOfRow;
+
+  private long otherLines;
   private long openCells;
   private int tabs;
   private boolean emptyLine = true;
@@ -33,9 +33,7 @@ final class StrayQuotes {
       }
     }
     quotes.add('\n');
-    LongSummaryStatistics lines =
-        quotes.linesByTabs.values().stream().mapToLong(Long::longValue).summaryStatistics();
-    return quotes.openCells > 0 && 2 * (lines.getSum() - lines.getMax()) < quotes.openCells;
+    return 2 * quotes.otherLines < quotes.openCells;
   }
 
   private void add(char c) {
@@ -55,7 +53,8 @@ final class StrayQuotes {
   private void endLine() {
     endCell();
     if (!emptyLine) {
-      linesByTabs.merge(tabs, 1L, Long::sum);
+      tabsOfRow = tabsOfRow == 0 ? tabs : tabsOfRow;
+      otherLines += tabs == tabsOfRow ? 0 : 1;
     }
     tabs = 0;
     emptyLine = true;
