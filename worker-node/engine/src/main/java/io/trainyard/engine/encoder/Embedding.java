@@ -21,6 +21,12 @@ public sealed interface Embedding permits PictureEmbedding, TextEmbedding {
     return encoder.map(chosen -> new PictureEmbedding(chosen, item));
   }
 
+  /**
+   * Throws an IllegalArgumentException unless a dataset with such items can have this step. The
+   * size of the network says nothing about them, so it does not bound their memory.
+   */
+  void check(ItemShape item);
+
   /** How many numbers the network receives for an item. */
   int size();
 

@@ -1,6 +1,7 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.item.ChunkSize;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -21,6 +22,15 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   private static final float[] MEANS = {0.485f, 0.456f, 0.406f};
 
   private static final float[] DEVIATIONS = {0.229f, 0.224f, 0.225f};
+
+  @Override
+  public void check(ItemShape item) {
+    if (encoder.input() != Encoder.Input.PICTURES
+        || item.pictureChannels() == 0
+        || item.size() > ChunkSize.MAX_ITEM_BYTES) {
+      throw new IllegalArgumentException(encoder.key() + " cannot take items of " + item);
+    }
+  }
 
   @Override
   public int size() {

@@ -3,6 +3,8 @@ package io.trainyard.engine.encoder;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +27,18 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
   /** How many tokens of a text an encoder reads, as its publisher says. */
   public static int maxTokens(Encoder encoder) {
     return encoder == Encoder.MINILM ? 256 : 128;
+  }
+
+  @Override
+  public void check(ItemShape item) {
+    if (encoder.isPresent() && encoder.get().input() != Encoder.Input.TEXTS) {
+      throw new IllegalArgumentException(encoder.get().key() + " cannot take texts");
+    }
+    var unused = TextSlots.of(table); // refuses too many and too large texts
+    if (!item.equals(ItemShape.of(table.itemSize()))
+        || table.texts().stream().anyMatch(text -> text.meanBytes() < 0)) {
+      throw new IllegalArgumentException("its texts do not fit items of " + item);
+    }
   }
 
   @Override

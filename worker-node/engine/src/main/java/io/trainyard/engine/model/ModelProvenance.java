@@ -74,8 +74,10 @@ public record ModelProvenance(
    */
   public NetworkLayout layout() {
     hyperparameters.requireKnown();
-    ItemShape input =
-        embedding().map(step -> ItemShape.of(step.size())).orElse(new ItemShape(itemShape));
+    ItemShape item = new ItemShape(itemShape);
+    Optional<Embedding> embedding = embedding();
+    embedding.ifPresent(step -> step.check(item));
+    ItemShape input = embedding.map(step -> ItemShape.of(step.size())).orElse(item);
     return NetworkLayout.of(model, input, classes, hyperparameters);
   }
 
