@@ -77,7 +77,7 @@ final class FileTypeDetection {
         && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
   }
 
-  static boolean hasTextName(String name) {
+  private static boolean hasTextName(String name) {
     return name.toLowerCase(Locale.ROOT).endsWith(".txt");
   }
 

@@ -22,7 +22,6 @@ import io.trainyard.contract.model.PredictionList;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
@@ -230,17 +229,16 @@ public final class ModelsClient {
     new FileDownload(calls, call, check, progress).saveTo(target);
   }
 
-  /** Reads all entries, which throws if one is damaged. */
+  /** Throws if the zip is damaged: only the stream checks entries, only ZipFile finds the end. */
   private static boolean hasEncoder(Path file) throws IOException {
-    boolean found = false;
-    try (ZipInputStream zip =
-        new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        zip.transferTo(OutputStream.nullOutputStream());
-        found |= entry.getName().equals("encoder.onnx");
+    try (ZipFile directory = new ZipFile(file.toFile());
+        ZipInputStream entries =
+            new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      while (entries.getNextEntry() != null) {
+        entries.closeEntry();
       }
+      return directory.getEntry("encoder.onnx") != null;
     }
-    return found;
   }
 
   private static void check(String modelId, String hash) {

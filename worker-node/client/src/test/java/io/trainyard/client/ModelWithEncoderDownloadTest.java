@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -38,6 +39,15 @@ class ModelWithEncoderDownloadTest {
     zip[zip.length / 2]++;
 
     assertThatThrownBy(() -> download(zip)).hasMessageContaining("CRC");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void refusesAZipThatBreaksOffBehindTheEncoder() throws IOException {
+    byte[] zip = zip("encoder.onnx");
+
+    assertThatThrownBy(() -> download(Arrays.copyOf(zip, zip.length - 30)))
+        .hasMessageContaining("could not be saved");
     assertThat(folder).isEmptyDirectory();
   }
 
