@@ -19,11 +19,12 @@ record DatasetUploader(CommandContext context, boolean json) {
     }
   }
 
-  /** Prints how the master has understood the files. */
+  /** Prints how the master has understood the files, and which items are left out. */
   void printSummary(StagedUpload staged) {
     if (!json) {
       UploadSummaryText.of(staged.preview())
           .forEach(line -> context.terminal().printWrapped(line, UploadSummaryText.LABEL_WIDTH));
+      UploadPreviewText.faults("left out", staged.preview()).forEach(context.terminal()::print);
     }
   }
 

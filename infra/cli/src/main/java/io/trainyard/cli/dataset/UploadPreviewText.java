@@ -6,7 +6,6 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import java.time.Clock;
@@ -30,11 +29,7 @@ final class UploadPreviewText {
     }
     if (preview.faults() > 0) {
       lines.add("");
-      lines.add("faults   " + faults(preview));
-      preview.firstFaults().stream()
-          .map(DatasetFault::words)
-          .map(text -> Words.safe("         " + text))
-          .forEach(lines::add);
+      lines.addAll(faults("faults  ", preview));
     }
     lines.add("");
     lines.addAll(output.wrap(next(upload, clock), 0));
@@ -65,7 +60,17 @@ final class UploadPreviewText {
     return String.join(", ", column.values()) + more;
   }
 
-  private static String faults(UploadPreview preview) {
+  /** The number of faulty items after the label, and a line for each kind of fault. */
+  static List<String> faults(String label, UploadPreview preview) {
+    List<String> lines = new ArrayList<>();
+    if (preview.faults() > 0) {
+      lines.add(label + " " + count(preview));
+      preview.firstFaults().forEach(fault -> lines.add(Words.safe("         " + fault.words())));
+    }
+    return lines;
+  }
+
+  private static String count(UploadPreview preview) {
     String some =
         preview.faults() > preview.firstFaults().size()
             ? ", of which these are the first " + preview.firstFaults().size() + ":"

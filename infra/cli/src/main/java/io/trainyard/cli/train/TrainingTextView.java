@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
   private static final int INDENT = 2;
+  private static final int MANY_EPOCHS = 20;
 
   private final TerminalOutput commandOutput;
   private final TimeFormat timeFormat;
@@ -171,6 +172,9 @@ final class TrainingTextView implements TrainingView {
   }
 
   private void epoch(Metric.Epoch epoch) {
+    if (isQuickAndOneOfMany(epoch)) {
+      return;
+    }
     Score score = epoch.validationScore();
     line(
         "epoch %s/%s: mean loss %s%s, %s, %s"
@@ -181,6 +185,13 @@ final class TrainingTextView implements TrainingView {
                 score == null ? "" : ", validation " + ScoreText.named(score),
                 QuantityFormat.rate(epoch.imagesPerSecond()),
                 QuantityFormat.seconds(epoch.seconds())));
+  }
+
+  /** Their lines would push the choice of the model and the warnings off the screen. */
+  private static boolean isQuickAndOneOfMany(Metric.Epoch epoch) {
+    boolean shown =
+        epoch.epoch() == 1 || epoch.epoch() == epoch.epochs() || epoch.epoch() % 10 == 0;
+    return !shown && epoch.epochs() > MANY_EPOCHS && epoch.seconds() < 1;
   }
 
   /** A narrow terminal has no room for the workers in its progress bar. */

@@ -152,6 +152,8 @@ class DatasetAddCommandTest {
     answers(faulty());
     assertThat(cluster.run("dataset", "add", "" + table, "--yes")).isZero();
     assertThat(bodies.get(1)).isEqualTo("{\"leaveOutFaults\":true}");
+    assertThat(cluster.lines())
+        .containsSequence("left out 1:", "         iris.csv line 102 has 3 cells instead of 4");
 
     bodies.clear();
     assertThat(cluster.run("dataset", "add", "" + table, "--preview", "--yes")).isZero();

@@ -20,6 +20,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,42 @@ class TrainWithEncoderTest {
           over.orTimeout(30, TimeUnit.SECONDS).join();
           CommandTestCluster.events(exchange, "event: end\ndata: {}\n\n");
         });
+  }
+
+  @Test
+  void printsEveryTenthOfManyQuickEpochs() throws IOException {
+    cluster.on("/api/v1/runs/r-1", Json.tree(Json.bytes(chosen(ExampleRuns.succeeded("r-1")))));
+    StringBuilder events = new StringBuilder();
+    for (int epoch = 1; epoch <= 25; epoch++) {
+      double seconds = epoch == 7 ? 3 : 0.1;
+      Metric point =
+          new Metric.Epoch(
+              "r-1",
+              1,
+              epoch,
+              "w",
+              epoch,
+              25,
+              epoch,
+              0.2,
+              0.1,
+              0.9,
+              seconds,
+              1000,
+              CommandTestCluster.NOW);
+      events.append("event: metric\ndata: ").append(Json.text(point)).append("\n\n");
+    }
+    cluster.on(
+        "/logs/stream",
+        exchange -> CommandTestCluster.events(exchange, events + "event: end\ndata: {}\n\n"));
+
+    assertThat(cluster.run("train", "--dataset", "d1")).as(cluster.err()).isZero();
+
+    assertThat(
+            cluster.lines().stream()
+                .filter(line -> line.contains("mean loss"))
+                .map(line -> line.substring(0, line.indexOf('/'))))
+        .containsExactly("epoch 1", "epoch 7", "epoch 10", "epoch 20", "epoch 25");
   }
 
   @Test
