@@ -15,6 +15,7 @@ import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks that a run's model and settings fit its dataset. */
@@ -28,7 +29,7 @@ public final class DatasetCompatibility {
   /** Throws UNSUPPORTED_SHAPE with the reason, or INVALID_HYPERPARAMETER with the field. */
   public static void check(RunSpec spec, TrainingData data) {
     DatasetView dataset = data.view();
-    Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data));
+    Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data::fits));
     checkShape(spec, data);
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {
@@ -46,13 +47,12 @@ public final class DatasetCompatibility {
     checkAugmentation(spec, dataset);
   }
 
-  static void checkEncoder(Encoder encoder, TrainingData data) {
-    if (data.fits(encoder)) {
+  static void checkEncoder(Encoder encoder, Predicate<Encoder> fits) {
+    if (fits.test(encoder)) {
       return;
     }
     boolean pictures = encoder.input() == Encoder.Input.PICTURES;
-    List<String> fitting =
-        Stream.of(Encoder.values()).filter(data::fits).map(Encoder::key).toList();
+    List<String> fitting = Stream.of(Encoder.values()).filter(fits).map(Encoder::key).toList();
     throw TrainyardException.ofField(
             ErrorCode.INVALID_HYPERPARAMETER,
             HyperparameterCatalog.ENCODER.key(),

@@ -93,7 +93,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   }
 
   private Recommendation withEncoder(Encoder encoder, Filled why) {
-    DatasetCompatibility.checkEncoder(encoder, data);
+    DatasetCompatibility.checkEncoder(encoder, data::fits);
     List<Filled> sentences = new ArrayList<>(List.of(why, encodingTime(encoder)));
     if (data.hasPictures() && data.pictureSide() < ENOUGH_PIXELS) {
       sentences.add(

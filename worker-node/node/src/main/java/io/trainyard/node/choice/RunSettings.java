@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -31,6 +32,9 @@ public record RunSettings(ClusterMeans cluster) {
       TaskRequest request,
       GivenSettings given,
       @Nullable TrainingData data) {
+    if (data == null) {
+      given.encoder().ifPresent(RunSettings::checkForMnist);
+    }
     if (model != null) {
       return data == null
           ? request.toSpec(model)
@@ -46,6 +50,10 @@ public record RunSettings(ClusterMeans cluster) {
 
   private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
     return given.encoder().map(data::defaults).orElseGet(() -> data.defaults(model));
+  }
+
+  private static void checkForMnist(Encoder encoder) {
+    DatasetCompatibility.checkEncoder(encoder, any -> any.input() == Encoder.Input.PICTURES);
   }
 
   private static Recommendation forMnist(GivenSettings given) {

@@ -167,6 +167,17 @@ class RunSettingsTest {
   }
 
   @Test
+  void aTextEncoderIsRefusedForMnistThatIsNotStoredYet() {
+    TaskRequest request =
+        new TaskRequest(
+            null, null, null, null, null, null, null, null, null, Map.of("encoder", "minilm"));
+
+    assertThatThrownBy(
+            () -> cluster.settings().complete(null, request, GivenSettings.of(request), null))
+        .hasMessageStartingWith("The encoder minilm takes texts");
+  }
+
+  @Test
   void augmentationWithAnEncoderIsRefused() {
     assertThatThrownBy(() -> run(null, PHOTOS, Map.of("encoder", "resnet18", "zoom", 0.1)))
         .hasMessageStartingWith("zoom changes the pictures")
