@@ -30,7 +30,7 @@ final class BackgroundEmbedder implements AutoCloseable {
   private void open(Callable<Embedder> opening) {
     try {
       loaded.complete(opening.call());
-    } catch (Exception | LinkageError | OutOfMemoryError e) {
+    } catch (Exception | Error e) {
       loaded.completeExceptionally(e);
     }
   }

@@ -110,12 +110,16 @@ final class WeightsFetch {
     } catch (InterruptedException e) {
       fail("The master is stopping.", Cause.OUTAGE);
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      boolean outage =
-          e instanceof TrainyardException known && known.code().type() == ErrorType.EXTERNAL;
+    } catch (TrainyardException e) {
       fail(
           "The weights of %s could not be stored: %s".formatted(encoder.key(), e.getMessage()),
-          outage ? Cause.OUTAGE : Cause.UNAVAILABLE);
+          e.code().type() == ErrorType.EXTERNAL ? Cause.OUTAGE : Cause.UNAVAILABLE);
+    } catch (RuntimeException | Error e) {
+      // Runs would wait for ever for a fetch that has not ended.
+      LOG.error("A fetch of weights failed unexpectedly", e);
+      fail(
+          "The weights of %s could not be fetched (%s).".formatted(encoder.key(), e),
+          Cause.UNAVAILABLE);
     } finally {
       runOn(null);
       if (status() instanceof Status.Failed failed && failed.cause() == Cause.CANCELLED) {

@@ -160,6 +160,10 @@ public final class WeightsService implements Encoders {
       }
       store.put(file, content, bytes -> {});
     }
+    // Queued runs would otherwise fail with a fetch that ended before the files came.
+    Stream.of(Encoder.values())
+        .filter(encoder -> fetches.latest(encoder).isPresent() && missingFiles(encoder).isEmpty())
+        .forEach(fetches::start);
   }
 
   @Override

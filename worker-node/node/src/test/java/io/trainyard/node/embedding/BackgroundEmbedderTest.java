@@ -12,6 +12,7 @@ import io.trainyard.node.helper.HelpStoppedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BackgroundEmbedderTest {
@@ -43,6 +44,20 @@ class BackgroundEmbedderTest {
         });
 
     await().untilTrue(closed);
+  }
+
+  @Test
+  void noErrorLeavesTheTrainingThreadWaiting() {
+    BackgroundEmbedder loading =
+        BackgroundEmbedder.load(
+            () -> {
+              throw new InternalError("a mapped file was cut off");
+            });
+    AtomicInteger steps = new AtomicInteger();
+
+    assertThatThrownBy(
+            () -> loading.await(() -> assertThat(steps.incrementAndGet()).isLessThan(50)))
+        .hasMessageContaining("a mapped file was cut off");
   }
 
   @Test

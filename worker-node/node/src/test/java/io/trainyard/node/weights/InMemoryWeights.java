@@ -28,6 +28,7 @@ final class InMemoryWeights implements WeightsStore {
   final Map<WeightsFile, byte[]> files = new ConcurrentHashMap<>();
   final AtomicInteger copies = new AtomicInteger();
   volatile boolean down;
+  volatile Runnable beforePut = () -> {};
 
   @Override
   public boolean has(WeightsFile file) {
@@ -48,6 +49,7 @@ final class InMemoryWeights implements WeightsStore {
 
   @Override
   public void put(WeightsFile file, BlobContent content) throws IOException {
+    beforePut.run();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     content.writeTo(bytes);
     files.put(file, bytes.toByteArray());

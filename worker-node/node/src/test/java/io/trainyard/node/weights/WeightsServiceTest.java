@@ -226,6 +226,31 @@ class WeightsServiceTest {
   }
 
   @Test
+  void queuedRunUsesWeightsThatWereSentAfterItsFetchFailed() throws IOException {
+    hub.answers(exchange -> exchange.status(404));
+    lookUp("a");
+    work();
+
+    service.store(FILE, Files.write(own.resolve("right"), BYTES));
+    background.forEach(Runnable::run);
+
+    assertThat(lookUp("a")).isInstanceOf(Answer.Ready.class);
+  }
+
+  @Test
+  void runDoesNotWaitForAFetchThatAnErrorHasEnded() {
+    store.beforePut =
+        () -> {
+          throw new OutOfMemoryError("no direct buffer");
+        };
+    lookUp("a");
+    work();
+
+    assertThat(lookUp("a")).isInstanceOf(Answer.Failed.class);
+    assertThat(service.find(ENCODER).error()).contains("no direct buffer");
+  }
+
+  @Test
   void predictionStartsTheFetchOfMissingWeights() throws IOException {
     WeightsSource source = service.fetchingWhatLacks(new LocalWeights(cache, store));
     assertThatThrownBy(() -> source.path(FILE)).hasMessageStartingWith("The master is fetching");
