@@ -5,9 +5,6 @@ import java.util.function.BooleanSupplier;
 /** What a free worker does for a run before its training begins. For the training thread. */
 @FunctionalInterface
 public interface JobHelp {
-  /** Leaves all jobs to the run's own worker. */
-  JobHelp NONE = stopped -> false;
-
   /**
    * Does jobs as long as the run's owner posts any, and returns whether it had posted some.
    *

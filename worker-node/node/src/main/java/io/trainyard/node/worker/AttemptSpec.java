@@ -30,18 +30,6 @@ public record AttemptSpec(
     @Nullable Checkpoint startFrom,
     List<Steering> steering,
     @Nullable RunError failure) {
-  /** Creates an attempt that trains. */
-  public AttemptSpec(
-      String runId,
-      int attempt,
-      RunSpec spec,
-      String datasetId,
-      List<Checkpoint> checkpoints,
-      @Nullable Checkpoint startFrom,
-      List<Steering> steering) {
-    this(runId, attempt, spec, datasetId, checkpoints, startFrom, steering, null);
-  }
-
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
     steering = List.copyOf(steering);

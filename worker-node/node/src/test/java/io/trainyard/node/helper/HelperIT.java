@@ -120,7 +120,7 @@ class HelperIT {
         exchange,
         HelperTraining.inEngine(
             (run, window, stopped) -> new HelperDatasetInfo(LAYOUT, training), System::nanoTime),
-        JobHelp.NONE,
+        stop -> false,
         System::nanoTime);
   }
 

@@ -70,7 +70,7 @@ final class LargeRunMain implements TrainingListener {
             "worker-2",
             exchange,
             trainings,
-            JobHelp.NONE,
+            stop -> false,
             () -> System.nanoTime() / 10)
         .run();
   }

@@ -5,7 +5,6 @@ import io.trainyard.node.helper.CurrentHelp;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.HelperSession;
 import io.trainyard.node.helper.HelperTraining;
-import io.trainyard.node.helper.JobHelp;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.WorkerExchange;
 import io.trainyard.node.worker.AttemptSpec;
@@ -65,7 +64,7 @@ final class SeededTrainingBackend implements TrainingBackend {
   private HelperSession helperSession(RunToHelp run) {
     HelperSession created =
         new HelperSession(
-            run, workerId, exchange, this::prepareHelp, JobHelp.NONE, process::nanoTime);
+            run, workerId, exchange, this::prepareHelp, stop -> false, process::nanoTime);
     session = created;
     return created;
   }

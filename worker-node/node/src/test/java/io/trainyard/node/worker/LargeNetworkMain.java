@@ -98,7 +98,7 @@ final class LargeNetworkMain implements TrainingListener {
     RunSpec spec = new RunSpec(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
     new ModelSaver((kind, content, attributes) -> store(model, content))
         .save(
-            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of()),
+            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null),
             submitted,
             (TrainingOutcome.Finished) outcome,
             0,

@@ -23,7 +23,8 @@ class RunReporterTest {
   private long nanos;
   private final RunReporter reporter =
       new RunReporter(
-          new AttemptSpec("run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of()),
+          new AttemptSpec(
+              "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null),
           "worker-1",
           metric -> metrics.add((Metric.Iteration) metric),
           Clock.fixed(NOW, ZoneOffset.UTC),

@@ -87,12 +87,15 @@ class SteeringReplayIT {
 
     RecordingSessionListener diverged =
         train(
-            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of()),
+            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of(), null),
             resources,
             scenario.run("a").steering().requests().get(0));
     Checkpoint kept = diverged.saved.get(diverged.saved.size() - 1);
     RecordingSessionListener continued =
-        train(new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of()), resources, null);
+        train(
+            new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of(), null),
+            resources,
+            null);
 
     RunError error = ((SessionOutcome.PermanentFailure) diverged.outcome.get()).error();
     assertThat(error.code()).isEqualTo("DIVERGED");
