@@ -61,8 +61,6 @@ public final class RunPage implements SelectedRunsPage {
   /** Keeps exported charts sharp in print and on high-resolution screens. */
   private static final double EXPORT_SCALE = 2;
 
-  private static final String WITHOUT_WEIGHTS = "WEIGHTS_UNAVAILABLE";
-
   private final PageContext context;
   private final Translations texts;
   private final RunViewModel viewModel;
@@ -211,7 +209,7 @@ public final class RunPage implements SelectedRunsPage {
 
   private String remedy(RunView failed) {
     RunError error = failed.error();
-    return error != null && error.code().equals(WITHOUT_WEIGHTS)
+    return error != null && error.code().equals(RunError.WEIGHTS_UNAVAILABLE)
         ? texts.get("run.withoutWeights")
         : "";
   }

@@ -6,6 +6,7 @@ import io.trainyard.cli.EnumNames;
 import io.trainyard.cli.NewFileCheck;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Parameters;
       "  trainyard model export production -o flowers.onnx"
     })
 public final class ModelExportCommand extends ClusterCommand {
+  private static final String TOKENIZER =
+      "It takes tokens: export to a .zip file to get the tokenizer and programs that use it.";
+
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
   private String model;
@@ -48,7 +52,7 @@ public final class ModelExportCommand extends ClusterCommand {
       paramLabel = "FILE",
       description = {
         "The file to write (default: MODEL-ID-onnx.zip in the current folder).",
-        "If the name ends in .onnx, only the model is written."
+        "If the name ends in .onnx, only the model is written, without the tokenizer and the programs that a model of texts needs."
       })
   private @Nullable Path output;
 
@@ -92,8 +96,15 @@ public final class ModelExportCommand extends ClusterCommand {
                 target.toString(),
                 "format",
                 format.name().toLowerCase(Locale.ROOT)),
-            List.of(text));
+            lacksTokenizer(view, target) ? List.of(text, TOKENIZER) : List.of(text));
     return ExitCode.OK;
+  }
+
+  private static boolean lacksTokenizer(ModelView view, Path target) {
+    return target.toString().toLowerCase(Locale.ROOT).endsWith(".onnx")
+        && Encoder.of(view.hyperparameters())
+            .filter(e -> e.input() == Encoder.Input.TEXTS)
+            .isPresent();
   }
 
   private static String fileName(ModelView view) {

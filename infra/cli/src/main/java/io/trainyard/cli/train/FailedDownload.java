@@ -10,7 +10,6 @@ import io.trainyard.contract.run.RunView;
 
 /** Recognises a run that has failed only because the master chose an encoder that it cannot get. */
 final class FailedDownload {
-  private static final String ERROR_CODE = "WEIGHTS_UNAVAILABLE";
 
   private FailedDownload() {}
 
@@ -19,7 +18,7 @@ final class FailedDownload {
     RunError error = ended.error();
     ModelChoice choice = ended.choice();
     if (error == null
-        || !error.code().equals(ERROR_CODE)
+        || !error.code().equals(RunError.WEIGHTS_UNAVAILABLE)
         || choice == null
         || isEncoderGiven(choice)) {
       return false;

@@ -2,6 +2,7 @@ package io.trainyard.cli.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
@@ -52,6 +53,18 @@ class ModelExportCommandTest {
 
     assertThat(file).hasSize(2000);
     assertThat(cluster.out()).contains("was saved as " + file);
+  }
+
+  @Test
+  void saysThatTheBareModelOfTextsLacksItsTokenizer() throws IOException {
+    ObjectNode model = (ObjectNode) Json.tree(Golden.answer(Route.MODEL).orElseThrow());
+    ((ObjectNode) model.get("hyperparameters")).put("encoder", "minilm");
+    cluster.on(
+        "/api/v1/models", new ModelList(List.of(Json.read(Json.bytes(model), ModelView.class))));
+
+    assertThat(cluster.run("model", "export", "last", "-o", folder + "/texts.onnx")).isZero();
+
+    assertThat(cluster.out()).contains("export to a .zip file to get the tokenizer");
   }
 
   @Test

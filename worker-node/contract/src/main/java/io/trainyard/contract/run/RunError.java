@@ -22,6 +22,9 @@ public record RunError(
     String message,
     @Nullable List<LogLine> lastLines,
     @Nullable CodedReason codedReason) {
+  /** The code of a run whose encoder could not be fetched. */
+  public static final String WEIGHTS_UNAVAILABLE = "WEIGHTS_UNAVAILABLE";
+
   public RunError {
     lastLines = lastLines == null ? null : List.copyOf(lastLines);
   }

@@ -26,7 +26,6 @@ public final class EndReasons {
   public static final String CORRUPT_CHECKPOINT = "CORRUPT_CHECKPOINT";
   public static final String UNSUPPORTED_SHAPE = "UNSUPPORTED_SHAPE";
   public static final String OUT_OF_MEMORY = "OUT_OF_MEMORY";
-  public static final String WEIGHTS_UNAVAILABLE = "WEIGHTS_UNAVAILABLE";
   public static final String INTERNAL = "INTERNAL";
 
   private EndReasons() {}

@@ -7,7 +7,6 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.node.master.WeightsReadiness;
-import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.weights.WeightsFetch.Cause;
 import io.trainyard.node.weights.WeightsFetch.Status;
@@ -95,7 +94,7 @@ final class WeightsFetches implements WeightsReadiness {
     }
     current.waitingRuns().add(runId);
     return status instanceof Status.Failed failed && failed.cause() != Cause.OUTAGE
-        ? new Answer.Failed(new RunError(EndReasons.WEIGHTS_UNAVAILABLE, failed.sentence()))
+        ? new Answer.Failed(new RunError(RunError.WEIGHTS_UNAVAILABLE, failed.sentence()))
         : new Answer.Pending(explain(encoder, status));
   }
 

@@ -75,7 +75,7 @@ class MasterCoreTest {
 
   @Test
   void taskSaysWhyTheWeightsCannotBeHad() {
-    RunError error = new RunError(EndReasons.WEIGHTS_UNAVAILABLE, "No network.");
+    RunError error = new RunError(RunError.WEIGHTS_UNAVAILABLE, "No network.");
     weights = new WeightsReadiness.Answer.Failed(error);
     submitWithEncoder("a");
     receive(TestHeartbeat.of(one));
