@@ -107,7 +107,9 @@ def share_right(answers: Path) -> float:
     with answers.open(encoding="utf-8-sig", newline="") as file:
         rows = list(csv.DictReader(file))
     labels = [Path(row["file"]).parent.name if "file" in row else row["label"] for row in rows]
-    return sum(row["prediction"] == label for row, label in zip(rows, labels, strict=True)) / len(rows)
+    return sum(row["prediction"] == label for row, label in zip(rows, labels, strict=True)) / len(
+        rows
+    )
 
 
 def compare(data: Path, options: argparse.Namespace, folder: Path) -> str:

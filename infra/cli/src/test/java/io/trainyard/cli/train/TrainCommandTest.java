@@ -343,7 +343,7 @@ class TrainCommandTest {
     assertThat(cluster.out().replaceAll("\\s+", " "))
         .contains("--units=N[,N...] Units of each hidden layer, such as 512,256 (default: 512,256")
         .contains("512,256 for mlp; 128 for cnn")
-        .contains("The model type: mlp: Fast, for any numeric data. cnn: Best")
+        .contains("The model type: mlp: Fast, for any numeric data. cnn: Learns")
         .contains("Passes over the training data (default: 3 for mlp")
         .contains("--dropout=NUMBER The share of units that are switched off at random")
         .contains("in each iteration (default: 0). Helps against overfitting.");

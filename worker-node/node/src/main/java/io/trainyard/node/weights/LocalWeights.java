@@ -11,7 +11,6 @@ import io.trainyard.node.download.DiskErrors;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -73,8 +72,9 @@ public final class LocalWeights implements WeightsSource {
   private void copyOnce(WeightsFile file, Path copy) throws IOException {
     Files.createDirectories(folder);
     try (FileChannel channel =
-            FileChannel.open(folder.resolve(file.sha256() + ".lock"), CREATE, WRITE);
-        FileLock unused = channel.lock()) {
+        FileChannel.open(folder.resolve(file.sha256() + ".lock"), CREATE, WRITE)) {
+      // Closing the channel releases the lock.
+      channel.lock();
       if (!isIntact(file, copy)) {
         copy(file, copy);
       }
