@@ -32,7 +32,13 @@ class LogStreamTest {
   @BeforeEach
   void start(@TempDir Path home) {
     node =
-        new TestWebServer(home, Role.WORKER, TestWebServer.QUICK, "trainyard.http.max-streams=2");
+        new TestWebServer(
+            home,
+            Role.WORKER,
+            TestWebServer.QUICK,
+            "trainyard.http.max-streams=2",
+            // At the default address, a local cluster of the developer could answer.
+            "trainyard.master.urls=http://127.0.0.1:9");
   }
 
   @AfterEach
