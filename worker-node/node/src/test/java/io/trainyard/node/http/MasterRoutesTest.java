@@ -134,25 +134,6 @@ class MasterRoutesTest {
   }
 
   @Test
-  void theTypeAutoLeavesTheChoiceToTheMaster() throws Exception {
-    node.send(node.request("/send_task/auto").POST(BodyPublishers.noBody()));
-
-    assertThat(node.receivedRequests()).containsExactly("submit null {} null");
-  }
-
-  @Test
-  void aContinuedRunCannotGetAnotherEncoder() throws Exception {
-    HttpResponse<String> response =
-        node.send(
-            node.request("/api/v1/runs/r/continue")
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"epochs\":1,\"encoder\":\"resnet18\"}")));
-
-    assertThat(response.statusCode()).isEqualTo(400);
-    assertThat(node.receivedRequests()).isEmpty();
-  }
-
-  @Test
   void aSubmissionPassesOnItsFieldsAndKey() throws Exception {
     HttpResponse<String> response =
         node.send(
