@@ -14,6 +14,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,9 +197,14 @@ public final class PredictCommand extends JsonLinesCommand {
     }
     TrainyardClient client = context.client();
     ModelInputs inputs = client.models().inputs(ModelLookup.runId(client, model));
-    return inputs.preparation() instanceof TablePreparation table && table.hasOnlyOneText()
-        ? Optional.of(new TextFiles(table))
-        : Optional.empty();
+    if (!(inputs.preparation() instanceof TablePreparation table)) {
+      return Optional.empty();
+    }
+    if (!table.hasOnlyOneText() && files.stream().anyMatch(Files::isDirectory)) {
+      throw new UsageException(
+          "This model classifies the rows of a table: give a table, not a folder.");
+    }
+    return table.hasOnlyOneText() ? Optional.of(new TextFiles(table)) : Optional.empty();
   }
 
   /** Checks everything that can be wrong before the first prediction. */

@@ -12,6 +12,7 @@ import io.trainyard.contract.model.ModelView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -22,11 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ModelExportCommandTest {
   @TempDir Path folder;
   private final CommandTestCluster cluster = new CommandTestCluster();
+  private final List<ModelView> models = new CopyOnWriteArrayList<>();
 
   @BeforeEach
   void model() throws IOException {
     ModelView model = Json.read(Golden.answer(Route.MODEL).orElseThrow(), ModelView.class);
-    cluster.on("/api/v1/models", new ModelList(List.of(model)));
+    models.add(model);
+    cluster.on(
+        "/api/v1/models",
+        exchange -> CommandTestCluster.json(exchange, 200, new ModelList(models)));
     cluster.on(
         "/api/v1/models/" + model.id() + "/onnx",
         exchange -> {
@@ -59,8 +64,7 @@ class ModelExportCommandTest {
   void saysThatTheBareModelOfTextsLacksItsTokenizer() throws IOException {
     ObjectNode model = (ObjectNode) Json.tree(Golden.answer(Route.MODEL).orElseThrow());
     ((ObjectNode) model.get("hyperparameters")).put("encoder", "minilm");
-    cluster.on(
-        "/api/v1/models", new ModelList(List.of(Json.read(Json.bytes(model), ModelView.class))));
+    models.set(0, Json.read(Json.bytes(model), ModelView.class));
 
     assertThat(cluster.run("model", "export", "last", "-o", folder + "/texts.onnx")).isZero();
 

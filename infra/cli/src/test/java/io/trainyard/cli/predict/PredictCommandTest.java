@@ -9,6 +9,7 @@ import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.model.ClassProbability;
@@ -38,7 +39,13 @@ class PredictCommandTest {
   private final CommandTestCluster cluster = new CommandTestCluster();
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
   private int rows = 2;
-  private byte[] inputs = Golden.answer(Route.MODEL_INPUTS).orElseThrow();
+  private byte[] inputs =
+      Json.bytes(
+          new ModelInputs(
+              "r",
+              List.of("cat", "dog"),
+              List.of(8, 8),
+              new PicturePreparation(PicturePreparation.Fit.PAD)));
 
   @BeforeEach
   void models() throws IOException {
@@ -150,6 +157,16 @@ class PredictCommandTest {
             MODEL_LINE, first + "  cat 75.00 %  3.0 ms", item + "  7 99.31 %, 1 0.52 %  3.4 ms");
   }
 
+  @Test
+  void aModelOfATableRefusesAFolder() throws IOException {
+    file("notes/a.txt", "Fine.");
+    inputs = Golden.answer(Route.MODEL_INPUTS).orElseThrow();
+
+    assertThat(cluster.run("predict", "production", folder + "/notes")).isEqualTo(2);
+
+    assertThat(cluster.err()).contains("give a table, not a folder");
+  }
+
   private void useModelOfOneText() {
     TextColumn review = new TextColumn("review", "Fine.", true, 256, 40);
     TablePreparation table =
@@ -240,6 +257,7 @@ class PredictCommandTest {
 
   @Test
   void tableIsShownWithTheColumnsThatIdentifyItsRows() throws IOException {
+    inputs = Golden.answer(Route.MODEL_INPUTS).orElseThrow();
     rows = 891;
 
     assertThat(cluster.run("predict", "last", file("new.csv", "name,sex\nDoe,male\n"))).isZero();
