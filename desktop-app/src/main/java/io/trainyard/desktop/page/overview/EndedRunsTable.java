@@ -17,6 +17,7 @@ import java.util.List;
 import javafx.geometry.HPos;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
@@ -87,7 +88,7 @@ final class EndedRunsTable {
 
     Instant now = context.clock().instant();
     grid.add(name(entry), 0, row);
-    grid.add(whole(new Label(RunTexts.model(run))), 1, row);
+    grid.add(modelType(run), 1, row);
     String dataset = context.connection().snapshot().get().datasets().of(run);
     grid.add(new Label(dataset), 2, row);
 
@@ -99,6 +100,13 @@ final class EndedRunsTable {
     grid.add(state, 5, row);
     grid.add(whole(LabelFactory.caption(formats.ago(entry.endedAt(), now))), 6, row);
     grid.add(rule(), 0, row + 1, 7, 1);
+  }
+
+  /** The name of an encoder would make the table wider than the window. */
+  private static Label modelType(RunView run) {
+    Label type = whole(new Label(run.model().name()));
+    type.setTooltip(new Tooltip(RunTexts.model(run)));
+    return type;
   }
 
   /** The name opens the run or the search. */

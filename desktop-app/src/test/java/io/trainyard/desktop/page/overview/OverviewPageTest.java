@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -131,6 +132,28 @@ class OverviewPageTest {
     }
 
     assertThat(window.opened()).containsExactly("queued", "ended");
+  }
+
+  @Test
+  void anEncoderDoesNotWidenTheTableOfEndedRuns() throws Exception {
+    RunView plain = SampleRuns.run("a", RunState.SUCCEEDED);
+    RunView encoded =
+        SampleRuns.run(
+            "b",
+            RunState.SUCCEEDED,
+            json ->
+                ((ObjectNode) json.get("hyperparameters")).put("encoder", "multilingual-minilm"));
+
+    assertThat(leastWidthOfTable(encoded)).isEqualTo(leastWidthOfTable(plain));
+  }
+
+  private double leastWidthOfTable(RunView ended) throws Exception {
+    return WindowThread.get(
+        () -> {
+          Node table = tell(ended).lookup("#" + ended.runId()).getParent();
+          scene.getRoot().applyCss();
+          return table.minWidth(-1);
+        });
   }
 
   private Node tell(RunView... runs) {
