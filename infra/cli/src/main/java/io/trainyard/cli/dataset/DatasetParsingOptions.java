@@ -23,7 +23,8 @@ final class DatasetParsingOptions {
       paramLabel = "COLUMN",
       description =
           "Tables: the name or the number (from 1) of the column with the classes (default:"
-              + " detected by names, values and position).")
+              + " detected by names, values and position). Pictures: the level of the"
+              + " folders that are the classes (default: 1).")
   private @Nullable String label;
 
   @Option(

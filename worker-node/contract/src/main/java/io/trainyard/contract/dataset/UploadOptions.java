@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options for reading an upload. The master derives an option that is null from the files.
  *
- * @param label for a table: the column with the classes, by name or by number counted from 1
+ * @param label for a table: the column with the classes, by name or by number counted from 1; for
+ *     pictures: the level of the folders that are the classes
  * @param header for a table: whether its first line contains the column names
  * @param delimiter for a table: one of {@link #DELIMITERS}
  * @param rows height to which pictures are scaled; null if {@code columns} is null

@@ -31,7 +31,10 @@ final class UploadBodyDocs {
     FILES.put("trainLabels", "An IDX file, compressed with gzip or not.");
     FILES.put("testImages", "An IDX file, compressed with gzip or not; requires `testLabels`.");
     FILES.put("testLabels", "An IDX file, compressed with gzip or not.");
-    FIELDS.put("label", "For a table: the column with the classes, by name or by number from 1.");
+    FIELDS.put(
+        "label",
+        "For a table: the column with the classes, by name or by number from 1."
+            + " For pictures: the level of the folders that are the classes, from 1.");
     FIELDS.put(
         "header",
         "For a table: whether its first line contains the column names, `true` or `false`.");
