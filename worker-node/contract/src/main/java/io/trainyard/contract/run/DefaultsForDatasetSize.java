@@ -2,6 +2,8 @@ package io.trainyard.contract.run;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 
 /**
@@ -29,6 +31,8 @@ final class DefaultsForDatasetSize {
 
   private static final int TABLE_ROWS_LEARNED = 400_000;
 
+  private static final int INPUTS_AT_USUAL_RATE = 4096;
+
   private DefaultsForDatasetSize() {}
 
   static Hyperparameters of(ModelType model, DatasetView dataset) {
@@ -44,9 +48,23 @@ final class DefaultsForDatasetSize {
     return new Hyperparameters(
         epochs,
         batchSize,
-        usual.learningRate(),
+        table ? usual.learningRate() : learningRate(model, dataset.itemShape()),
         usual.seed(),
         LayersForPictureSize.of(model, dataset.itemShape()));
+  }
+
+  /**
+   * Pixels are all positive, so the first steps of Adam move a dense layer's sums in proportion to
+   * their number. With the usual rate, the loss of an MLP on photos explodes.
+   */
+  private static double learningRate(ModelType model, List<Integer> itemShape) {
+    double usual = model.defaults.learningRate();
+    double inputs = itemShape.stream().mapToDouble(side -> side).reduce(1, (a, b) -> a * b);
+    return model == ModelType.MLP && inputs > INPUTS_AT_USUAL_RATE
+        ? BigDecimal.valueOf(usual * INPUTS_AT_USUAL_RATE / inputs)
+            .round(new MathContext(1))
+            .doubleValue()
+        : usual;
   }
 
   private static long tableEpochs(long rows, int fewest) {

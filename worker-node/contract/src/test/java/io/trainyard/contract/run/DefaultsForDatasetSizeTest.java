@@ -106,6 +106,14 @@ class DefaultsForDatasetSizeTest {
         .isEqualTo(HyperparameterCatalog.UNITS.fromText(units));
   }
 
+  @ParameterizedTest
+  @CsvSource({"MLP, 32, 0.001", "MLP, 64, 0.0003", "MLP, 224, 0.00003", "CNN, 224, 0.001"})
+  void anMlpLearnsLargePicturesMoreSlowly(ModelType model, int side, double rate) {
+    DatasetView photos = dataset(150, DatasetManifest.IMAGE_CLASSIFICATION, List.of(side, side, 3));
+
+    assertThat(Hyperparameters.defaultsOf(model, photos).learningRate()).isEqualTo(rate);
+  }
+
   private static DatasetView dataset(long items, String kind) {
     return dataset(items, kind, List.of(4));
   }
