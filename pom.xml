@@ -76,6 +76,7 @@
     <failsafe.version>3.3.2</failsafe.version>
     <imageio-webp.version>3.15.0</imageio-webp.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
+    <parquet.version>1.18.2</parquet.version>
     <smallrye-config.version>3.18.1</smallrye-config.version>
     <zstd.version>1.5.7-28</zstd.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>

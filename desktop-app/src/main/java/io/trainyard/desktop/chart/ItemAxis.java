@@ -105,6 +105,11 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     return (scaled(within) - scaled(range.from())) / width;
   }
 
+  /** The ticks with their positions instead of their values. */
+  List<Tick> placedTicks() {
+    return ticks.stream().map(tick -> new Tick(position(tick.value()), tick.label())).toList();
+  }
+
   /** The value at a position from 0 to 1. */
   double valueAt(double position) {
     if (position <= 0 || position >= 1) {

@@ -24,7 +24,7 @@ final class ItemPlot {
   /** Room for dots at the ends of the axes. */
   private static final double PADDING = 0.025;
 
-  private static final double DOT = 9;
+  static final double DOT = 9;
 
   private final ChartTheme chartTheme;
   private final Insets margins;
@@ -39,14 +39,15 @@ final class ItemPlot {
   /**
    * Creates an empty plot.
    *
-   * @param lines whether to connect the points of a mark; otherwise each point is a dot
+   * @param dot the diameter of a mark that has one point; other marks are lines
    * @param gridColour the colour of the grid in the theme's palette
    */
-  ItemPlot(ChartTheme chartTheme, Insets margins, boolean lines, String gridColour) {
+  ItemPlot(ChartTheme chartTheme, Insets margins, double dot, String gridColour) {
     this.chartTheme = chartTheme;
     this.margins = margins;
     this.gridColour = gridColour;
-    this.renderer = new XYLineAndShapeRenderer(lines, !lines);
+    this.renderer = new XYLineAndShapeRenderer(true, false);
+    renderer.setDefaultShape(new Ellipse2D.Double(-dot / 2, -dot / 2, dot, dot));
     this.plot = new XYPlot(null, xAxis, yAxis, renderer);
     this.chart = new JFreeChart(null, null, plot, false);
     build();
@@ -79,7 +80,7 @@ final class ItemPlot {
     }
     renderer.setDrawSeriesLineAsPath(true);
     renderer.setDefaultStroke(new BasicStroke(1.6f, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND));
-    renderer.setDefaultShape(new Ellipse2D.Double(-DOT / 2, -DOT / 2, DOT, DOT));
+
     renderer.setAutoPopulateSeriesStroke(false);
     renderer.setAutoPopulateSeriesShape(false);
   }
@@ -104,6 +105,7 @@ final class ItemPlot {
       XYSeries series = new XYSeries(i, false, true);
       marks.get(i).points().forEach(point -> series.add(point.getX(), point.getY(), false));
       all.addSeries(series);
+      renderer.setSeriesShapesVisible(i, series.getItemCount() == 1);
       renderer.setSeriesPaint(i, ChartTheme.awt(marks.get(i).colour()), false);
     }
     plot.setDataset(all);

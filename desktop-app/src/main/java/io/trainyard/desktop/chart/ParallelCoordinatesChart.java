@@ -22,7 +22,10 @@ public final class ParallelCoordinatesChart extends ItemChart {
   private final ReadOnlyIntegerWrapper selectedCount = new ReadOnlyIntegerWrapper();
 
   public ParallelCoordinatesChart(Config config, ActiveTheme activeTheme) {
-    super(config, activeTheme, new ItemPlot(new ChartTheme(activeTheme), MARGINS, true, "faint"));
+    super(
+        config,
+        activeTheme,
+        new ItemPlot(new ChartTheme(activeTheme), MARGINS, ItemPlot.DOT, "faint"));
     axisLayer = new AxisLayer(plot(), this::redraw);
     getChildren().add(1, axisLayer);
     axisLayer.listenTo(this);

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.ChartItems.Item;
-import io.trainyard.desktop.chart.ItemAxis.Tick;
 import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
@@ -18,7 +17,7 @@ public final class ScatterChart extends ItemChart {
     super(
         config,
         activeTheme,
-        new ItemPlot(new ChartTheme(activeTheme), MARGINS, false, "line-soft"));
+        new ItemPlot(new ChartTheme(activeTheme), MARGINS, ItemPlot.DOT, "line-soft"));
   }
 
   /** Chooses the axis to show horizontally. */
@@ -40,13 +39,7 @@ public final class ScatterChart extends ItemChart {
   void draw(List<Mark> marks) {
     List<ItemAxis> axes = items().axes();
     if (xIndex < axes.size() - 1) {
-      plot().show(ticks(axes.get(xIndex)), ticks(axes.get(axes.size() - 1)), marks);
+      plot().show(axes.get(xIndex).placedTicks(), axes.get(axes.size() - 1).placedTicks(), marks);
     }
-  }
-
-  private static List<Tick> ticks(ItemAxis axis) {
-    return axis.ticks().stream()
-        .map(tick -> new Tick(axis.position(tick.value()), tick.label()))
-        .toList();
   }
 }

@@ -42,7 +42,7 @@ public final class StatePill extends Label {
 
   /** Shows the state of a run and its reason. */
   public void show(Translations texts, RunView run) {
-    show(StatusTone.of(run.state()), new RunTexts(texts).state(run));
+    show(StatusTone.of(run), new RunTexts(texts).state(run));
     explain(ReasonTexts.of(texts, run));
   }
 

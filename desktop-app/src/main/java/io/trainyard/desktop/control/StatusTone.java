@@ -2,7 +2,9 @@ package io.trainyard.desktop.control;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchState;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Arrays;
 import java.util.Locale;
@@ -24,6 +26,11 @@ public enum StatusTone {
   public void applyTo(Node node) {
     node.getStyleClass().removeAll(Arrays.stream(values()).map(StatusTone::style).toList());
     node.getStyleClass().add(style());
+  }
+
+  /** A model that is not clearly better than guessing is no success. */
+  public static StatusTone of(RunView run) {
+    return EstimateTexts.isNearChance(run) ? WARNING : of(run.state());
   }
 
   public static StatusTone of(RunState state) {

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.client.compare.Comparison;
-import io.trainyard.contract.run.ClassAccuracy;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
@@ -11,11 +9,10 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.shell.UserNotifications.Action;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.shell.UserNotifications.Notification;
-import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.DisplayedState;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,44 +38,20 @@ final class RunEndNotifications {
     this.texts = context.texts();
   }
 
-  /** Loads the complete result first, because a run that has only guessed is no success. */
+  /** A run whose model is not clearly better than guessing is no success. */
   void showOne(RunView run) {
-    if (run.state() != RunState.SUCCEEDED) {
-      show(run, false);
-      return;
-    }
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(
-                    run.runId(),
-                    progress -> {
-                      RunResult result =
-                          context.connection().client().runs().find(run.runId()).result();
-                      return result != null && hasOnlyGuessed(result);
-                    })
-                .onSuccess((Boolean guessing) -> show(run, guessing))
-                .onFailure(failure -> show(run, false)));
-  }
-
-  private static boolean hasOnlyGuessed(RunResult result) {
-    return ClassAccuracy.baselineNotBeaten(ClassAccuracy.of(result, List.of())).isPresent();
-  }
-
-  private void show(RunView run, boolean guessing) {
-    RunResult result = run.result();
+    boolean guessing = EstimateTexts.isNearChance(run);
     String title =
         guessing
             ? texts.get("shell.ended.guessing", RunTexts.name(run))
             : RunEndNotifier.title(texts, run);
     boolean explained =
         run.state() == RunState.FAILED || DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
-    String text = explained ? ReasonTexts.sentence(texts, run) : "";
-    if (run.state() == RunState.SUCCEEDED && result != null) {
-      ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
-      String tested = scores.get("test") + " " + scores.value(result.testScore());
-      text = guessing ? texts.get("shell.ended.oneClass", tested) : tested;
-    }
+    EstimateTexts words = new EstimateTexts(texts);
+    String text =
+        explained
+            ? ReasonTexts.sentence(texts, run)
+            : EstimateTexts.of(run).map(words::expectation).orElse("");
     Action open =
         new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId()));
     Kind kind = guessing ? Kind.WARNING : kind(run.state());
@@ -120,12 +93,11 @@ final class RunEndNotifications {
   private static Optional<RunView> best(List<RunView> runs) {
     return runs.stream()
         .filter(run -> run.result() != null)
-        .min(Comparator.comparing(RunView::testScore, Score.BEST_FIRST));
+        .min(Comparator.comparing(EstimateTexts::score, Score.BEST_FIRST));
   }
 
   private String bestText(RunView run) {
-    ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
-    return scores.get("best", scores.value(run.testScore()), RunTexts.name(run));
+    return texts.get("shell.ended.best", new EstimateTexts(texts).figure(run), RunTexts.name(run));
   }
 
   /** Compares the runs that succeeded, if their number allows it. */

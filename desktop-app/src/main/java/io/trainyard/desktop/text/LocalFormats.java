@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.codec.Words;
 import java.math.BigDecimal;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
@@ -136,5 +137,12 @@ public final class LocalFormats {
 
   private Locale locale() {
     return texts.locale();
+  }
+
+  /** A value in the unit of a label, with all whole digits and at least four. */
+  public String amount(double value) {
+    return Math.abs(value) >= KILO || !Double.isFinite(value)
+        ? fixed(value, 0)
+        : shortest(Double.parseDouble(Words.number(value, 4)));
   }
 }

@@ -63,6 +63,9 @@ public final class RunTexts {
 
   /** The state, or the step by which the run prepares its training. */
   public String state(RunView run) {
+    if (EstimateTexts.isNearChance(run)) {
+      return texts.get("state.nearChance");
+    }
     return PreparationProgress.of(run)
         .map(now -> texts.get("state." + now.step().name().toLowerCase(Locale.ROOT)))
         .orElseGet(() -> state(DisplayedState.of(run)));

@@ -17,7 +17,11 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
   }
 
   public String value(double value) {
-    return metric.isShare() ? texts.formats().fixed(value, 4) : texts.formats().loss(value);
+    return switch (metric) {
+      case ACCURACY -> texts.formats().fixed(value, 4);
+      case LOSS -> texts.formats().loss(value);
+      case ERROR -> texts.formats().amount(value);
+    };
   }
 
   /** A score of another metric is named, because its heading does not fit it. */

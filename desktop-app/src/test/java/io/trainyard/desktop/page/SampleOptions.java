@@ -10,6 +10,7 @@ import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.desktop.control.ModelOptions;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +42,14 @@ public final class SampleOptions {
         dataset(DatasetManifest.TABULAR_CLASSIFICATION, List.of(1), List.of("review")),
         Encoder.MINILM,
         new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures."));
+  }
+
+  public static ModelOptions table() {
+    DatasetView table = dataset(DatasetManifest.TABULAR_CLASSIFICATION, List.of(4), List.of());
+    return new ModelOptions(
+        table,
+        List.of(),
+        new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE));
   }
 
   private static ModelOptions options(DatasetView dataset, Encoder best, ModelDefaultsView cnn) {

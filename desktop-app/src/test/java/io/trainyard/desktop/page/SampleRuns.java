@@ -6,6 +6,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -27,6 +28,17 @@ public final class SampleRuns {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A run that has succeeded, whose estimate from 200 items differs from its test accuracy. */
+  public static RunView estimated(String id, double estimate, double testAccuracy) {
+    return run(
+        id,
+        RunState.SUCCEEDED,
+        run ->
+            run.withObject("/result")
+                .put("testAccuracy", testAccuracy)
+                .putPOJO("estimate", Estimate.ofAccuracy(estimate, 0.5, 200, 200)));
   }
 
   private static byte[] example() {

@@ -38,6 +38,7 @@ class RunEndNotifierTest {
         id,
         RunState.SUCCEEDED,
         run -> {
+          run.withObject("/result").remove("estimate");
           var confusion = run.withObject("/result").putArray("confusion");
           confusion.addArray().add(0).add(4);
           confusion.addArray().add(0).add(6);
@@ -58,7 +59,7 @@ class RunEndNotifierTest {
 
   @Test
   void calledNoSuccessIfTheRunHasOnlyGuessed() {
-    master.on("/api/v1/runs/a", guessing("a"));
+
     try (RunEndNotifier notifier = notifier(SampleRuns.run("a", RunState.RUNNING))) {
       cluster.setRuns(guessing("a"));
       window.tasks().doAll();
@@ -66,8 +67,17 @@ class RunEndNotifierTest {
 
     assertThat(window.notifications())
         .singleElement()
-        .returns("a has learned nothing", Notification::title)
+        .returns("a is not clearly better than guessing", Notification::title)
         .returns(Kind.WARNING, Notification::kind);
+  }
+
+  @Test
+  void theSummaryNamesTheRunWithTheBestEstimate() {
+    new RunEndNotifications(window.context(cluster, folder))
+        .showSeveral(
+            List.of(SampleRuns.estimated("a", 0.8, 0.99), SampleRuns.estimated("b", 0.912, 0.85)));
+
+    assertThat(window.notifications().get(0).text()).endsWith("Best expected score: 91 %, b");
   }
 
   @Test

@@ -12,7 +12,7 @@ class ScoreTextsTest {
   @Test
   void everyMetricHasAllWords() {
     for (ScoreMetric metric : ScoreMetric.values()) {
-      assertThat(List.of("name", "word", "validation", "figure", "test", "testOf", "best", "empty"))
+      assertThat(List.of("name", "word", "validation", "figure", "test", "testOf", "empty"))
           .map(new ScoreTexts(english, metric)::get)
           .noneMatch(text -> text.startsWith("score."));
     }

@@ -9,6 +9,7 @@ import io.trainyard.cli.run.ArchiveCommand;
 import io.trainyard.cli.run.CancelCommand;
 import io.trainyard.cli.run.LogsCommand;
 import io.trainyard.cli.run.PauseCommand;
+import io.trainyard.cli.run.ReportCommand;
 import io.trainyard.cli.run.ResumeCommand;
 import io.trainyard.cli.run.RunListCommand;
 import io.trainyard.cli.run.RunNameCommand;
@@ -40,6 +41,7 @@ public final class ClientCommands {
         .addSubcommand(new AuditCommand(context))
         .addSubcommand(new RunListCommand(context))
         .addSubcommand(new RunShowCommand(context))
+        .addSubcommand(new ReportCommand(context))
         .addSubcommand(new CompareCommand(context))
         .addSubcommand(new LogsCommand(context))
         .addSubcommand(new PauseCommand(context))

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +67,9 @@ class ExportIT {
     Path file = folder.resolve("run.zip");
 
     succeeds("export", run, "--with-datasets", "-o", file.toString());
+    String prices = folder.resolve("prices.zip").toString();
+    String priced = exportRunWithANumber(prices);
+
     succeeds("down", "--purge", "--yes");
     succeeds("up", "--detach");
     assertThat(cluster.trainyard("show", run).exitCode()).as("the run is deleted").isEqualTo(1);
@@ -107,6 +111,24 @@ class ExportIT {
         succeeds("continue", run, "--epochs", "1", "--json").lastJson().path("runId").asText();
     assertThat(succeeds("compare", run, child).out()).contains("first");
     assertThat(succeeds("audit").exitCode()).isZero();
+
+    succeeds("import", prices);
+    assertThat(predictPrice()).isEqualTo(priced).contains("\"low\"");
+  }
+
+  /** Returns an answer of its model. */
+  private String exportRunWithANumber(String file) throws IOException {
+    String dataset = TinyDataset.PRICES.storeIn(cluster, folder);
+    succeeds("train", "--dataset", dataset, "--epochs", "3", "--name", "priced");
+    succeeds("export", "priced", "--with-datasets", "-o", file);
+    return predictPrice();
+  }
+
+  private String predictPrice() {
+    return TestCluster.json(
+            cluster.post("/api/v1/models/priced/predict", Map.of("row", Map.of("area", 90))))
+        .path("number")
+        .toString();
   }
 
   private static JsonNode metrics(String body) {

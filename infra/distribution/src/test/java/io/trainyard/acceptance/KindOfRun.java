@@ -36,6 +36,16 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               "LSTM on pictures", PICTURES, train("lstm --epochs 2"), succeeded("LSTM", 2)),
           new KindOfRun("chosen by the master", TABLE, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
+              "number as the label",
+              TinyDataset.PRICES,
+              train("mlp --epochs 3"),
+              succeeded("MLP", 3)),
+          new KindOfRun(
+              "number as the label of pictures",
+              TinyDataset.LENGTHS,
+              train("cnn --epochs 2"),
+              succeeded("CNN", 2)),
+          new KindOfRun(
               "hashed texts", TinyDataset.TEXTS, train("mlp --epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               WITH_ENCODER, PICTURES, train("--encoder resnet18 --epochs 2"), succeeded("MLP", 2)),

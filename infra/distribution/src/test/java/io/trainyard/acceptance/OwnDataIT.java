@@ -105,9 +105,17 @@ class OwnDataIT {
     assertThat(trained.exitCode()).as(trained.err()).isZero();
     assertThat(trained.out())
         .contains("MLP on passengers, ")
-        .contains("Test accuracy of each class:")
-        .doesNotContain("The model ");
-    assertThat(shown.out()).contains("Test accuracy of each class:").contains("0 no ");
+        .contains("Expect about ", "PRECISION", "Columns that matter most: sex")
+        .doesNotContain("not clearly better", "never predicts");
+    assertThat(shown.out()).startsWith("Expect about ").contains("0 no ");
+    Path report = folder.resolve("passengers.html");
+    Result threshold = cluster.trainyard("model", "threshold", "last", "0.3");
+    Result reported = cluster.trainyard("report", "last", "-o", report.toString());
+    assertThat(threshold.out()).as(threshold.err()).contains("from a probability of 0.3 on");
+    assertThat(reported.exitCode()).as(reported.err()).isZero();
+    assertThat(report)
+        .content(StandardCharsets.UTF_8)
+        .contains("stored threshold 0.3", "<dt>fare</dt>");
     JsonNode defaults = cluster.getJson("/api/v1/datasets/passengers/defaults");
     assertThat(defaults.at("/models/0/model").asText()).isEqualTo("MLP");
     assertThat(defaults.at("/models/1/reason").asText()).contains("needs");

@@ -30,6 +30,16 @@ record TinyDataset(String name, Content content, List<String> options) {
   static final TinyDataset TEXTS =
       new TinyDataset("tiny-texts", TinyDataset::writeTexts, List.of("--label", "mood"));
 
+  static final TinyDataset PRICES =
+      new TinyDataset("tiny-prices", TinyDataset::writePrices, List.of("--label", "price"));
+
+  /** The same pictures, and a table with the length of each bar. */
+  static final TinyDataset LENGTHS =
+      new TinyDataset(
+          "tiny-lengths",
+          TinyDataset::writeLengths,
+          List.of("--label", "length", "--predict", "number"));
+
   interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;
@@ -58,6 +68,15 @@ record TinyDataset(String name, Content content, List<String> options) {
     return Files.writeString(folder.resolve("fruits.csv"), table);
   }
 
+  private static Path writePrices(Path folder) throws IOException {
+    Random random = new Random(3);
+    StringBuilder table = new StringBuilder("area,price\n");
+    random
+        .ints(300, 30, 200)
+        .forEach(area -> table.append(area + "," + (2000 * area + random.nextInt(9000)) + "\n"));
+    return Files.writeString(folder.resolve("prices.csv"), table);
+  }
+
   private static Path writeTexts(Path folder) throws IOException {
     List<String> things = List.of("film", "book", "hotel", "dinner", "concert", "journey");
     List<String> good = List.of("wonderful", "excellent", "a great joy", "delightful", "superb");
@@ -70,6 +89,15 @@ record TinyDataset(String name, Content content, List<String> options) {
           word -> table.append("I think that the %s was %s,angry\n".formatted(thing, word)));
     }
     return Files.writeString(folder.resolve("reviews.csv"), table);
+  }
+
+  private static Path writeLengths(Path folder) throws IOException {
+    StringBuilder table = new StringBuilder("file,length\n");
+    for (int i = 0; i < 60; i++) {
+      table.append("flat/%1$d.png,%2$d\nupright/%1$d.png,%2$d\n".formatted(i, 9 + i / 10));
+    }
+    Files.writeString(folder.resolve("labels.csv"), table);
+    return writePictures(folder);
   }
 
   private static Path writePictures(Path folder) throws IOException {

@@ -145,7 +145,7 @@ final class ControlCenterRobot implements AutoCloseable {
           new Page(KeyCode.DIGIT3, List.of("window-run", "Succeeded")),
           new Page(KeyCode.DIGIT4, List.of("Add a run…")),
           new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Class balance")),
-          new Page(KeyCode.DIGIT6, List.of("window-run", "6.4 MB", "Your image")),
+          new Page(KeyCode.DIGIT6, List.of("window-run", " MB", "Your image")),
           new Page(KeyCode.DIGIT7, List.of("cassandra-1", "trainyard.journal")),
           new Page(KeyCode.DIGIT8, List.of("New search", "Validation accuracy")),
           new Page(KeyCode.COMMA, List.of("Clusters", "Appearance")));

@@ -114,8 +114,9 @@ class DesktopIT {
     window().on(() -> choose("#dataset", "synthetic-digits"));
     window().click("#start");
 
-    window().awaitTexts(List.of("by-hand", "Training loss"));
-    window().awaitTexts(List.of("Succeeded", "1 of 1"));
+    window().awaitTexts(List.of("by-hand", "Succeeded", "Expect about", "Recall"));
+    window().click("#run-training");
+    window().awaitTexts(List.of("Training loss", "1 of 1"));
   }
 
   @Test

@@ -105,7 +105,8 @@ public final class DatasetFiles {
                 .formatted(
                     given,
                     remedy.orElse(
-                        "Use a table (.csv, .tsv, .xlsx, .ods or .arff), a folder or .zip file with"
+                        "Use a table (.csv, .tsv, .xlsx, .ods, .arff, .jsonl or .parquet), a folder or .zip"
+                            + " file with"
                             + " one folder of pictures for each class, or a folder of IDX files"
                             + " with names like MNIST's.")))
         .withReason(ReasonCode.FILE_UNKNOWN, given.toString());
@@ -122,8 +123,6 @@ public final class DatasetFiles {
           "xlsb",
           "numbers",
           "json",
-          "jsonl",
-          "parquet",
           "feather",
           "sav",
           "dta",

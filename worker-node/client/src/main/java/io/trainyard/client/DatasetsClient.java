@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** Requests about datasets and uploads. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class DatasetsClient {
@@ -118,6 +119,20 @@ public final class DatasetsClient {
   /** Some of the dataset's items for display. */
   public SampleList samples(String ref) {
     return calls.json(Call.of(Route.DATASET_SAMPLES, ref), SampleList.class);
+  }
+
+  /**
+   * Items with the names of their files, or with their lines and original cells.
+   *
+   * @param split {@code training}, {@code validation} or {@code test}
+   * @param positions in the split, from 0; at most {@link SampleList#MAX_ASKED}
+   */
+  public SampleList items(String ref, String split, List<Long> positions) {
+    return calls.json(
+        Call.of(Route.DATASET_SAMPLES, ref)
+            .query("split", split)
+            .query("item", positions.stream().map(String::valueOf).toList()),
+        SampleList.class);
   }
 
   /** The default hyperparameters of each model type for this dataset, and the recommendation. */

@@ -17,7 +17,8 @@ import java.util.zip.ZipFile;
 
 /** Tells tables from other files, by their names and, where those leave it open, their content. */
 final class FileTypeDetection {
-  private static final String ENDING = "\\.(?:(?:csv|tsv|tab|txt|data|arff)(?:\\.gz)?|xlsx|ods)$";
+  private static final String ENDING =
+      "\\.(?:(?:csv|tsv|tab|txt|data|arff|jsonl|ndjson)(?:\\.gz)?|xlsx|ods|parquet)$";
   private static final Pattern TABLE = Pattern.compile(ENDING, Pattern.CASE_INSENSITIVE);
   private static final Pattern PICTURE =
       Pattern.compile(

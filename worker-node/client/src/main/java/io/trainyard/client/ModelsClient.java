@@ -19,6 +19,9 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.PredictRequest;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.SimilarPictures;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -44,9 +47,27 @@ public final class ModelsClient {
   public static final int MAX_PICTURES = 1000;
 
   private final Calls calls;
+  private final boolean strict;
+  private final boolean remarks;
 
   ModelsClient(Calls calls) {
+    this(calls, false, false);
+  }
+
+  private ModelsClient(Calls calls, boolean strict, boolean remarks) {
     this.calls = calls;
+    this.strict = strict;
+    this.remarks = remarks;
+  }
+
+  /** A client whose predictions refuse each row with a cell that is missing or cannot be read. */
+  public ModelsClient strict() {
+    return new ModelsClient(calls, true, remarks);
+  }
+
+  /** A client whose CSV files of predictions end with the columns unfamiliar and notes. */
+  public ModelsClient withRemarks() {
+    return new ModelsClient(calls, strict, true);
   }
 
   /** All models. */
@@ -84,6 +105,16 @@ public final class ModelsClient {
     return calls.json(Call.of(Route.MODEL_UNLABEL, model, label).asRepeatable(), ModelView.class);
   }
 
+  /**
+   * Lets a model of two classes answer the second one if that has at least this probability.
+   *
+   * @param threshold above 0 and below 1; {@value Threshold#EVEN} removes a stored one
+   */
+  public ModelView setThreshold(String model, double threshold) {
+    Call call = Call.of(Route.MODEL_THRESHOLD, model).json(new Threshold(threshold));
+    return calls.json(call.asRepeatable(), ModelView.class);
+  }
+
   /** Classifies an item with a model, or with the newest checkpoint of a run that still trains. */
   public Prediction predict(String model, PredictRequest item) {
     return sendPrediction(Call.of(Route.MODEL_PREDICT, model).json(item));
@@ -118,6 +149,31 @@ public final class ModelsClient {
             .query("predicted", predicted)
             .within(PREDICTION);
     return calls.json(call, SampleList.class);
+  }
+
+  /** How good the model is and why it errs, with the first of its mistakes and doubtful labels. */
+  public Assessment assessment(String model) {
+    return assessment(model, Assessment.DEFAULT_ITEMS, 0);
+  }
+
+  /**
+   * The assessment with a page of the mistakes and of the doubtful labels.
+   *
+   * @param limit maximum number of items of each list, from 0 to {@value Assessment#MAX_ITEMS}
+   * @param offset number of items to skip
+   */
+  public Assessment assessment(String model, int limit, int offset) {
+    Call call =
+        Call.of(Route.MODEL_ASSESSMENT, model).query("limit", limit).query("offset", offset);
+    return calls.json(call.within(PREDICTION), Assessment.class);
+  }
+
+  /** The training pictures that are most like a picture. */
+  public SimilarPictures similar(String model, PictureFile picture) {
+    Call call =
+        Call.of(Route.MODEL_SIMILAR, model)
+            .body(picture.mediaType(), BodyPublishers.ofByteArray(picture.bytes()));
+    return calls.json(call.within(PREDICTION).asRepeatable(), SimilarPictures.class);
   }
 
   /** Classifies an item of any kind of model. */
@@ -179,15 +235,20 @@ public final class ModelsClient {
     }
   }
 
-  private static Call tablePredictions(String model, Path table, TransferProgress progress) {
+  private Call tablePredictions(String model, Path table, TransferProgress progress) {
     Multipart form = new Multipart();
     addFile(form, "table", table);
     CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
     return predictions(model).body(form.mediaType(), body);
   }
 
-  private static Call predictions(String model) {
-    return Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
+  private Call predictions(String model) {
+    Call call = Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
+    return withStrictness(remarks ? call.query("remarks", "true") : call);
+  }
+
+  private Call withStrictness(Call call) {
+    return strict ? call.query("strict", "true") : call;
   }
 
   private static void addFile(Multipart form, String part, Path file) {
@@ -200,7 +261,7 @@ public final class ModelsClient {
   }
 
   private Prediction sendPrediction(Call call) {
-    return calls.json(call.within(PREDICTION).asRepeatable(), Prediction.class);
+    return calls.json(withStrictness(call).within(PREDICTION).asRepeatable(), Prediction.class);
   }
 
   /**

@@ -18,12 +18,17 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Requests about runs. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class RunsClient {
+  /** Longer than the master's own time limit. */
+  private static final Duration REPORT = Duration.ofSeconds(40);
+
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
 
@@ -158,6 +163,15 @@ public final class RunsClient {
   /** The last {@code limit} log lines, oldest first. */
   public LogHistory logs(String runId, int limit) {
     return calls.json(Call.of(Route.RUN_LOGS, runId).query("limit", limit), LogHistory.class);
+  }
+
+  /**
+   * Saves the report of a run that has succeeded: one HTML file, which contains items of the data.
+   * The target is created or replaced only if the download is complete.
+   */
+  public void downloadReport(String runId, Path target) {
+    Call call = Call.of(Route.RUN_REPORT, runId).within(REPORT);
+    new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
   }
 
   private RunView view(Call call) {

@@ -11,6 +11,7 @@ import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
+import io.trainyard.node.master.AssessmentService;
 import io.trainyard.node.master.BackgroundDatasetLookup;
 import io.trainyard.node.master.CurrentMeans;
 import io.trainyard.node.master.MasterCore;
@@ -110,6 +111,8 @@ final class MasterNode {
             datasets.uploads(),
             models,
             stores.predictions(),
+            new AssessmentService(
+                shared.journal()::registry, shared.blobs()::copyTo, datasets::items),
             encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),

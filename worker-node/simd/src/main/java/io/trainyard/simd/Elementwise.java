@@ -22,6 +22,22 @@ final class Elementwise {
     }
   }
 
+  static void multiply(float[] factors, float[] values, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector factor = FloatVector.fromArray(FLOATS, factors, i);
+      FloatVector.fromArray(FLOATS, values, i).mul(factor).intoArray(values, i);
+    }
+  }
+
+  /** The target may be any of the other arrays. */
+  static void multiplyAdd(float[] left, float[] right, float[] terms, float[] target, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector factor = FloatVector.fromArray(FLOATS, right, i);
+      FloatVector term = FloatVector.fromArray(FLOATS, terms, i);
+      FloatVector.fromArray(FLOATS, left, i).fma(factor, term).intoArray(target, i);
+    }
+  }
+
   static void relu(float[] values, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, values, i);
@@ -53,8 +69,8 @@ final class Elementwise {
   }
 
   /** 1 / (1 + exp(-x)). */
-  static void logistic(float[] values, int from, int to) {
-    scaledTanh(values, values, from, to, 0.5f, 0.5f);
+  static void logistic(float[] source, float[] target, int from, int to) {
+    scaledTanh(source, target, from, to, 0.5f, 0.5f);
   }
 
   /**

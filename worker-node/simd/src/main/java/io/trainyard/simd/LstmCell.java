@@ -39,7 +39,7 @@ final class LstmCell {
    */
   void forward(float[] gates, float[] before, float[] state, float[] output) {
     Elementwise.tanh(gates, gates, 0, width);
-    Elementwise.logistic(gates, width, GATES * width);
+    Elementwise.logistic(gates, gates, width, GATES * width);
     for (int i = 0; i < width; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
       FloatVector forget = FloatVector.fromArray(FLOATS, gates, width + i);

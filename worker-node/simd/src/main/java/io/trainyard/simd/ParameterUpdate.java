@@ -4,6 +4,7 @@ import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.OptimizerStep.Adam;
+import io.trainyard.simd.OptimizerStep.Group;
 import io.trainyard.simd.OptimizerStep.Nesterov;
 import java.nio.FloatBuffer;
 import jdk.incubator.vector.FloatVector;
@@ -20,7 +21,7 @@ final class ParameterUpdate implements GradientReceiver {
   private final FloatBuffer state;
   private final OptimizerStep step;
   private final float perItem;
-  private final float rate;
+  private final double correction;
   private final float[] gradients = new float[STRETCH];
   private final float[] values = new float[STRETCH];
   private final float[] means = new float[STRETCH];
@@ -31,7 +32,7 @@ final class ParameterUpdate implements GradientReceiver {
     this.state = state;
     this.step = step;
     this.perItem = 1f / items;
-    this.rate = (float) (step.learningRate() * biasCorrection(step));
+    this.correction = biasCorrection(step);
   }
 
   /** Adam's moments start at zero. StrictMath gives the same bits on every computer. */
@@ -45,29 +46,41 @@ final class ParameterUpdate implements GradientReceiver {
 
   @Override
   public void accept(int parameter, float[] gradient, int from, int length, boolean weights) {
+    Group group = groupOf(parameter);
     for (int done = 0; done < length; done += STRETCH) {
       int stretch = Math.min(STRETCH, length - done);
       System.arraycopy(gradient, from + done, gradients, 0, stretch);
-      update(parameter + done, stretch, weights);
+      update(group, parameter + done, stretch, weights);
     }
   }
 
-  private void update(int first, int length, boolean weights) {
+  private Group groupOf(int parameter) {
+    int index = 0;
+    while (step.groups().get(index).end() <= parameter) {
+      index++;
+    }
+    return step.groups().get(index);
+  }
+
+  private void update(Group group, int first, int length, boolean weights) {
+    double learningRate = step.learningRate() * group.rateFactor();
+    float rate = (float) (learningRate * correction);
+    int firstMean = step.rule() instanceof Adam ? group.first() + first : first;
     parameters.get(first, values, 0, length);
-    state.get(first, means, 0, length);
+    state.get(firstMean, means, 0, length);
     regularise(
         length,
         weights ? (float) step.l2() : 0,
-        weights ? (float) (1 - step.learningRate() * step.decay()) : 1);
+        weights ? (float) (1 - learningRate * step.decay()) : 1);
     if (step.rule() instanceof Adam adam) {
-      state.get(parameters.limit() + first, squares, 0, length);
+      state.get(group.end() + first, squares, 0, length);
       updateMoments(length, (float) adam.beta1(), (float) adam.beta2(), 1f / adam.parts());
-      stepByMoments(length, (float) adam.epsilon());
-      state.put(parameters.limit() + first, squares, 0, length);
+      stepByMoments(length, rate, (float) adam.epsilon());
+      state.put(group.end() + first, squares, 0, length);
     } else if (step.rule() instanceof Nesterov nesterov) {
-      stepByVelocity(length, (float) nesterov.momentum());
+      stepByVelocity(length, rate, (float) nesterov.momentum());
     }
-    state.put(first, means, 0, length);
+    state.put(firstMean, means, 0, length);
     parameters.put(first, values, 0, length);
   }
 
@@ -95,7 +108,7 @@ final class ParameterUpdate implements GradientReceiver {
     }
   }
 
-  private void stepByMoments(int length, float epsilon) {
+  private void stepByMoments(int length, float rate, float epsilon) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector size = FloatVector.fromArray(FLOATS, squares, i).sqrt().add(epsilon);
       FloatVector change = FloatVector.fromArray(FLOATS, means, i).mul(rate).div(size);
@@ -103,7 +116,7 @@ final class ParameterUpdate implements GradientReceiver {
     }
   }
 
-  private void stepByVelocity(int length, float momentum) {
+  private void stepByVelocity(int length, float rate, float momentum) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector descent = FloatVector.fromArray(FLOATS, gradients, i).mul(-rate);
       FloatVector velocity = FloatVector.fromArray(FLOATS, means, i).mul(momentum).add(descent);

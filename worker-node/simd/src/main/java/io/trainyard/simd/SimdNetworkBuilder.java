@@ -37,6 +37,25 @@ public final class SimdNetworkBuilder {
             nextParameters(), new LstmLayer.Shape(outputs() / steps, steps, units, lastOnly)));
   }
 
+  /** Starts the network with copies of each input, side by side. */
+  public void addCopies(int copies) {
+    layers.add(new RepeatLayer(inputs, copies));
+  }
+
+  /**
+   * Adds a weight and a bias for each number.
+   *
+   * @param decays whether the weight decay applies to these weights
+   */
+  public void addScales(boolean decays) {
+    layers.add(new ScaleLayer(nextParameters(), outputs(), decays));
+  }
+
+  /** Follows scales, or a dense layer without ReLU. */
+  public void addActivation(SmoothActivation activation) {
+    layers.add(new ActivationLayer(outputs(), activation));
+  }
+
   public void addDense(int units, boolean relu) {
     layers.add(new DenseLayer(nextParameters(), outputs(), units, relu));
   }

@@ -67,7 +67,8 @@ class SimdNetworkTest {
     FloatBuffer moments = FloatBuffer.wrap(new float[] {1, 1e-31f});
 
     for (int i = 0; i < 3_000; i++) {
-      new ParameterUpdate(parameter, moments, new OptimizerStep(ADAM, 1e-3, i, 0, 0), 1)
+      new ParameterUpdate(
+              parameter, moments, new OptimizerStep(ADAM, 1e-3, i, 0, 0, oneGroup(1)), 1)
           .accept(0, new float[1], 0, 1, true);
     }
 
@@ -83,7 +84,10 @@ class SimdNetworkTest {
       // The gradient is 1. Its noise is 1 for the whole batch, and so 2 for a quarter of it.
       float[] gradient = {(float) (1 + 2 * random.nextGaussian())};
       new ParameterUpdate(
-              FloatBuffer.allocate(1), moments, new OptimizerStep(quarter, 1e-3, i, 0, 0), 1)
+              FloatBuffer.allocate(1),
+              moments,
+              new OptimizerStep(quarter, 1e-3, i, 0, 0, oneGroup(1)),
+              1)
           .accept(0, gradient, 0, 1, true);
     }
 
@@ -102,7 +106,7 @@ class SimdNetworkTest {
           items,
           i,
           (item, output) -> output[item % 3] -= 1,
-          new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01),
+          new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01, oneGroup(parameters.limit())),
           memory);
     }
     assertThat(network.predict(numbers(inputs), 1)).doesNotContain(Float.NaN, 0);
@@ -121,5 +125,9 @@ class SimdNetworkTest {
     Matrix ones = new Matrix().reserve(2, 10_000);
     Arrays.stream(ones.rows()).forEach(row -> Arrays.fill(row, 1));
     return ones;
+  }
+
+  private static List<OptimizerStep.Group> oneGroup(int parameters) {
+    return List.of(new OptimizerStep.Group(0, parameters, 1));
   }
 }

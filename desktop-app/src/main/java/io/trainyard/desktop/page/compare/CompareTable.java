@@ -60,15 +60,15 @@ final class CompareTable extends GridPane {
     row = 0;
     columns(comparison.outcomes().size());
     heads(comparison, runs);
+    EstimateComparison expected =
+        new EstimateComparison(
+            texts,
+            comparison.outcomes().stream().map(outcome -> cluster.run(outcome.runId())).toList());
+    results(texts.get("compare.expected"), expected.estimates());
+    results(texts.get("compare.difference"), expected.differences());
     LocalFormats formats = texts.formats();
     List<ScoreMetric> metrics =
         comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();
-    for (ScoreMetric metric : metrics) {
-      test(
-          comparison,
-          metric,
-          o -> o.scoreMetric() == metric ? of(o.testScore(), Score::value) : null);
-    }
     comparison.differing().forEach(setting -> setting(setting, cluster));
     if (comparison.differing().isEmpty()) {
       Label same = new Label(texts.get("compare.same"));
@@ -79,6 +79,12 @@ final class CompareTable extends GridPane {
       cells(
           texts.get("compare.stopped"),
           comparison.outcomes().stream().map(outcome -> stop(outcome.stoppedAfter())).toList());
+    }
+    for (ScoreMetric metric : metrics) {
+      test(
+          comparison,
+          metric,
+          o -> o.scoreMetric() == metric ? of(o.testScore(), Score::value) : null);
     }
     test(comparison, ScoreMetric.LOSS, Outcome::testLoss);
     for (ScoreMetric metric : metrics) {
@@ -198,17 +204,21 @@ final class CompareTable extends GridPane {
     row(comparison, texts.get("compare.figure." + key), value, format);
   }
 
-  /** Adds a row unless none of the runs has this result. */
   private void row(
       Comparison comparison,
       String name,
       Function<Outcome, @Nullable Double> value,
       DoubleFunction<String> format) {
-    List<String> results =
+    results(
+        name,
         comparison.outcomes().stream()
             .map(value)
             .map(v -> v == null ? LocalFormats.NONE : format.apply(v))
-            .toList();
+            .toList());
+  }
+
+  /** Adds a row unless none of the runs has this result. */
+  private void results(String name, List<String> results) {
     if (results.stream().anyMatch(result -> !result.equals(LocalFormats.NONE))) {
       cells(name, results);
     }

@@ -3,11 +3,13 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,11 @@ final class ColumnChoice {
         uses.put(column.name(), column.use());
       }
     }
-    return copy(UploadOptions.NONE, classColumn(preview), uses, texts);
+    UploadOptions kind =
+        preview.numberLabel() == null
+            ? UploadOptions.NONE
+            : UploadOptions.of(Map.of("predict", LabelKind.NUMBER.word()));
+    return copy(kind, classColumn(preview), uses, texts);
   }
 
   static UploadOptions with(
@@ -46,6 +52,14 @@ final class ColumnChoice {
     return copy(options, wasClass ? null : options.label(), uses, texts);
   }
 
+  /** Keeps the label, and reads it as classes or as a number. */
+  static UploadOptions predicting(UploadOptions options, UploadPreview preview, LabelKind kind) {
+    Map<String, String> fields = options.fields();
+    Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
+    fields.put("predict", kind.word());
+    return UploadOptions.of(fields);
+  }
+
   static @Nullable String classColumn(UploadPreview preview) {
     return preview.tableColumns().stream()
         .filter(column -> column.use() == ColumnUse.CLASS)
@@ -60,6 +74,9 @@ final class ColumnChoice {
       Map<String, ColumnUse> uses,
       List<String> texts) {
     Map<String, String> fields = options.fields();
+    if (options.label() != null && !options.label().equals(label)) {
+      fields.remove("predict");
+    }
     fields.remove("label");
     fields.remove("columnUses");
     if (label != null) {

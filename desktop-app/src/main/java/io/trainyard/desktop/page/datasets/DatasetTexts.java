@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Texts about datasets and uploads. Thread-safe. */
 record DatasetTexts(Translations texts) {
@@ -23,7 +24,11 @@ record DatasetTexts(Translations texts) {
     if (entry instanceof DatasetEntry.Stored dataset) {
       DatasetView view = dataset.view();
       return facts(
-          view.kind(), view.items(), view.itemShape(), view.textColumns().size(), view.classes());
+          view.kind(),
+          view.items(),
+          view.itemShape(),
+          view.textColumns().size(),
+          view.numberLabel() == null ? view.classes() : null);
     }
     if (entry instanceof DatasetEntry.Staged) {
       return texts.get("datasets.waits");
@@ -44,16 +49,22 @@ record DatasetTexts(Translations texts) {
         preview.items(),
         preview.itemShape(),
         textColumns,
-        preview.balance().size());
+        preview.numberLabel() == null ? preview.balance().size() : null);
   }
 
   private String facts(
-      String kind, long items, List<Integer> itemShape, int textColumns, int classes) {
+      String kind,
+      long items,
+      List<Integer> itemShape,
+      int textColumns,
+      @Nullable Integer classes) {
     String shape =
         kind.equals(DatasetManifest.TABULAR_CLASSIFICATION)
             ? TableInputTexts.of(texts, itemShape.get(0), textColumns)
             : itemShape.stream().map(String::valueOf).collect(Collectors.joining(" \u00d7 "));
-    return texts.get("datasets.facts", formats().integer(items), shape, classes);
+    return classes == null
+        ? texts.get("datasets.numberFacts", formats().integer(items), shape)
+        : texts.get("datasets.facts", formats().integer(items), shape, classes);
   }
 
   /** The stored size; empty for uploads. */

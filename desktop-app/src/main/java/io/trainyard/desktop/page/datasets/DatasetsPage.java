@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
@@ -61,6 +62,7 @@ public final class DatasetsPage implements Page {
   private final ClassBalanceBars balance;
   private final ChunkCopiesView chunks;
   private final DatasetDetailsCard details;
+  private final TitledCard balanceCard;
   private final TitledCard chunksCard;
   private final HBox middle;
   private final Timeline refreshTimer =
@@ -86,15 +88,15 @@ public final class DatasetsPage implements Page {
     this.add = Buttons.primary(Material2AL.ADD, texts.get("datasets.add"), this::pickFile);
     this.addFolder =
         Buttons.of(Material2OutlinedAL.FOLDER, texts.get("datasets.addFolder"), this::pickFolder);
-    TitledCard balanceCard = new TitledCard(texts.get("datasets.balance"), balance.node());
-    balanceCard.note().setText(texts.get("datasets.balanceNote"));
+    this.balanceCard = new TitledCard(texts.get("datasets.balance"), balance.node());
+
     this.chunksCard = new TitledCard(texts.get("datasets.where"), chunks.node());
     this.middle = new HBox(16, balanceCard, chunksCard);
-    build(balanceCard);
+    build();
     bind();
   }
 
-  private void build(TitledCard balanceCard) {
+  private void build() {
     HBox.setHgrow(balanceCard, Priority.ALWAYS);
     HBox.setHgrow(chunksCard, Priority.ALWAYS);
     balanceCard.setPrefWidth(360);
@@ -150,10 +152,11 @@ public final class DatasetsPage implements Page {
     TitledCard head = new TitledCard(entry.name(), samples.node());
     head.setMinHeight(TitledCard.USE_PREF_SIZE);
     head.note().setText(note(entry));
-    balance.show(datasetTexts.classBalance(entry));
+
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
       right.getChildren().setAll(head, middle, details.node());
+      showLabel(dataset);
       showStored(dataset.view());
     } else {
       right.getChildren().setAll(details.node());
@@ -167,6 +170,17 @@ public final class DatasetsPage implements Page {
         .filter(DatasetEntry.Staged.class::isInstance)
         .map(DatasetEntry.Staged.class::cast)
         .ifPresent(viewModel::discard);
+  }
+
+  private void showLabel(DatasetEntry.Stored dataset) {
+    NumberLabel number = dataset.view().numberLabel();
+    balanceCard.setTitle(texts.get(number == null ? "datasets.balance" : "datasets.number"));
+    balanceCard.note().setText(number == null ? texts.get("datasets.balanceNote") : "");
+    if (number == null) {
+      balance.show(datasetTexts.classBalance(dataset));
+    } else {
+      balance.show(number);
+    }
   }
 
   private void showStored(DatasetView view) {
@@ -233,6 +247,8 @@ public final class DatasetsPage implements Page {
                 "*.xlsx",
                 "*.ods",
                 "*.arff",
+                "*.jsonl",
+                "*.parquet",
                 "*.zip",
                 "*ubyte"),
             new FileChooser.ExtensionFilter(texts.get("datasets.allFiles"), "*"));

@@ -29,6 +29,9 @@ final class UploadOptionsPane {
   private final TestSetFileButton testSet;
   private final ToggleButton expand = new ToggleButton();
   private final TextField label = new TextField();
+  private final CheckBox classes = new CheckBox();
+  private final CheckBox number = new CheckBox();
+  private final CheckBox merge = new CheckBox();
   private final CheckBox noHeader = new CheckBox();
   private final TextField size = new TextField();
   private final CheckBox grey = new CheckBox();
@@ -54,6 +57,11 @@ final class UploadOptionsPane {
         .addListener(
             (o, before, open) ->
                 arrow.setIconCode(open ? Material2AL.EXPAND_LESS : Material2AL.EXPAND_MORE));
+    classes.setText(texts.get("datasets.reading.classes"));
+    number.setText(texts.get("datasets.reading.number"));
+    classes.setOnAction(event -> number.setSelected(false));
+    number.setOnAction(event -> classes.setSelected(false));
+    merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
     grey.setText(texts.get("datasets.reading.grey"));
     fields
@@ -64,6 +72,9 @@ final class UploadOptionsPane {
             name.button(),
             label("label", label),
             label,
+            classes,
+            number,
+            merge,
             noHeader,
             label("size", size),
             size,
@@ -104,8 +115,17 @@ final class UploadOptionsPane {
    */
   NewDataset applyTo(NewDataset dataset) {
     Map<String, String> values = new LinkedHashMap<>();
-    if (dataset.content() instanceof Content.Table) {
+    if (dataset.content() instanceof Content.Table
+        || dataset.content() instanceof Content.Pictures) {
+      putIfPresent(
+          values,
+          "predict",
+          classes.isSelected() ? "classes" : number.isSelected() ? "number" : "");
       putIfPresent(values, "label", label.getText());
+      putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
+    }
+    if (dataset.content() instanceof Content.Table) {
+
       putIfPresent(values, "header", noHeader.isSelected() ? "false" : "");
     } else if (dataset.content() instanceof Content.Pictures) {
       putIfPresent(values, "resize", size.getText());

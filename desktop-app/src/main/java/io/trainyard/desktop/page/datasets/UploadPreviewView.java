@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.DatasetSamplesView;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
@@ -43,16 +45,28 @@ final class UploadPreviewView {
     return node;
   }
 
+  private void showLabel(UploadPreview preview) {
+    NumberLabel number = preview.numberLabel();
+    Optional<String> column = Optional.ofNullable(ColumnChoice.classColumn(preview));
+    balanceCard.setTitle(texts.get(number == null ? "datasets.balance" : "datasets.number"));
+    if (number == null) {
+      balance.show(preview.balance());
+      balanceCard
+          .note()
+          .setText(
+              column
+                  .map(name -> texts.get("datasets.balanceOf", name))
+                  .orElse(texts.get("datasets.balanceNote")));
+    } else {
+      balance.show(number);
+      balanceCard.note().setText(column.orElse(""));
+    }
+  }
+
   private void show(StagedUpload upload) {
     save.show(upload);
-    balance.show(upload.preview().balance());
+    showLabel(upload.preview());
     boolean table = !upload.preview().tableColumns().isEmpty();
-    balanceCard
-        .note()
-        .setText(
-            Optional.ofNullable(ColumnChoice.classColumn(upload.preview()))
-                .map(column -> texts.get("datasets.balanceOf", column))
-                .orElse(texts.get("datasets.balanceNote")));
     // The columns of a table need the space more than its classes.
     VBox.setVgrow(balanceCard, table ? Priority.NEVER : Priority.ALWAYS);
     if (table) {

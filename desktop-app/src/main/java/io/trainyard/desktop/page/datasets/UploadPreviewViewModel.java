@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -13,6 +15,7 @@ import io.trainyard.desktop.text.Translations;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -103,15 +106,35 @@ final class UploadPreviewViewModel {
 
   /** Uses a column in another way. */
   void use(ColumnPreview column, ColumnRole use) {
-    StagedUpload now = upload.get().orElse(null);
-    if (now != null && !busy.get() && ColumnRole.of(column) != use) {
-      UploadOptions before = options;
-      UploadOptions next = ColumnChoice.with(options, now.preview(), column.name(), use);
-      readAgain(now, next, column.name(), () -> earlier.push(before));
+    if (ColumnRole.of(column) != use) {
+      change(column.name(), preview -> ColumnChoice.with(options, preview, column.name(), use));
     }
   }
 
-  /** Takes back the last change of a column. */
+  /** Makes a column the label. */
+  void predict(String column) {
+    change("", preview -> ColumnChoice.with(options, preview, column, ColumnRole.CLASS));
+  }
+
+  /** Reads the label as classes or as a number. */
+  void predict(LabelKind kind) {
+    change("", preview -> ColumnChoice.predicting(options, preview, kind));
+  }
+
+  void apply(WarningRemedy remedy) {
+    change("", preview -> remedy.change().apply(options));
+  }
+
+  /** An error stands at the column, or below the name if the column is empty. */
+  private void change(String column, Function<UploadPreview, UploadOptions> next) {
+    StagedUpload now = upload.get().orElse(null);
+    if (now != null && !busy.get()) {
+      UploadOptions before = options;
+      readAgain(now, next.apply(now.preview()), column, () -> earlier.push(before));
+    }
+  }
+
+  /** Takes back the last change. */
   void undo() {
     StagedUpload now = upload.get().orElse(null);
     if (now != null && !busy.get() && !earlier.isEmpty()) {

@@ -34,6 +34,7 @@ final class UploadSaveCard {
   private final TextField name = new TextField();
   private final Label error = LabelFactory.wrapped("", "field-hint", "wrong");
   private final Button save;
+  private final UploadWarnings warnings;
   private final VBox notes = new VBox(4);
   private final ScrollPane scroll = new ScrollPane(notes);
   private final TitledCard card;
@@ -58,7 +59,15 @@ final class UploadSaveCard {
     HBox first =
         LabelFactory.line(8, name, save, Buttons.of(texts.get("datasets.discardIt"), discard));
     scroll.setFitToWidth(true);
-    card = new TitledCard(texts.get("datasets.preview"), first, error, scroll);
+    warnings = new UploadWarnings(viewModel, texts);
+    card =
+        new TitledCard(
+            texts.get("datasets.preview"),
+            first,
+            new LabelChoice(viewModel, texts).node(),
+            error,
+            warnings,
+            scroll);
     card.setMinHeight(VBox.USE_PREF_SIZE);
     viewModel.error().addListener((o, before, now) -> showError(now));
     showError(viewModel.error().get());
@@ -100,8 +109,12 @@ final class UploadSaveCard {
               texts.get("datasets.faultsHint")));
       datasetTexts.faults(preview).forEach(fault -> lines.add(LabelFactory.wrapped(fault, "mono")));
     }
+    warnings.show(preview);
     datasetTexts
-        .warnings(preview.warnings())
+        .warnings(
+            preview.warnings().stream()
+                .filter(one -> !UploadWarnings.isImportant(one, preview))
+                .toList())
         .forEach(one -> lines.add(LabelFactory.wrapped(one, "warning-text")));
     lines.add(LabelFactory.wrapped(String.join(" ", datasetTexts.previewNotes(upload)), "muted"));
     notes.getChildren().setAll(lines);

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -12,9 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param classes the most probable classes first; empty if the file could not be classified
  * @param error why it could not be classified; null if it was
+ * @param number the answer of a model that predicts a number
+ * @param unfamiliar whether the picture is unlike the training data
  */
-record ClassifiedPicture(Path file, List<ClassProbability> classes, @Nullable String error) {
-  /** The least certain first, and those that could not be classified last. */
+record ClassifiedPicture(
+    Path file,
+    List<ClassProbability> classes,
+    @Nullable String error,
+    @Nullable PredictedNumber number,
+    boolean unfamiliar) {
+  /** The unfamiliar and the least certain first, and those that could not be classified last. */
   static final Comparator<ClassifiedPicture> LEAST_CERTAIN_FIRST =
       Comparator.comparingDouble(ClassifiedPicture::certainty)
           .thenComparing(ClassifiedPicture::file);
@@ -24,11 +32,19 @@ record ClassifiedPicture(Path file, List<ClassProbability> classes, @Nullable St
   }
 
   static ClassifiedPicture of(Path file, ItemPrediction prediction) {
-    return new ClassifiedPicture(file, prediction.classes(), prediction.error());
+    return new ClassifiedPicture(
+        file,
+        prediction.classes(),
+        prediction.error(),
+        prediction.number(),
+        Boolean.TRUE.equals(prediction.unfamiliar()));
   }
 
   private double certainty() {
-    return classes.isEmpty() ? Double.MAX_VALUE : classes.get(0).probability();
+    if (error != null) {
+      return Double.MAX_VALUE;
+    }
+    return (classes.isEmpty() ? 1 : classes.get(0).probability()) - (unfamiliar ? 2 : 0);
   }
 
   /** The most probable class; empty text without one. */

@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +26,7 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
   static final double PICTURE_SIZE = 76;
 
   private final Function<Path, Image> thumbnails;
+  private final Translations texts;
   private final LocalFormats formats;
   private final ImageView picture = new ImageView();
   private final Label type = LabelFactory.caption("");
@@ -38,9 +41,10 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
    * @param open opens the picture that the user selects
    */
   ClassifiedPictureCell(
-      Function<Path, Image> thumbnails, LocalFormats formats, Consumer<ClassifiedPicture> open) {
+      Function<Path, Image> thumbnails, Translations texts, Consumer<ClassifiedPicture> open) {
     this.thumbnails = thumbnails;
-    this.formats = formats;
+    this.texts = texts;
+    this.formats = texts.formats();
     picture.setPreserveRatio(true);
     picture.setFitWidth(PICTURE_SIZE);
     picture.setFitHeight(PICTURE_SIZE);
@@ -73,12 +77,32 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     type.setText(fileName.substring(fileName.lastIndexOf('.') + 1));
     picture.setImage(thumbnails.apply(item.file()));
     String error = item.error();
-    best.setText(error != null ? "?" : text(item.classes().get(0)));
-    next.setText(item.classes().size() > 1 ? text(item.classes().get(1)) : "");
-    String description = fileName + ": " + (error != null ? error : best.getText());
+    best.setText(error != null ? "?" : answer(item));
+    next.setText(item.unfamiliar() ? texts.get("models.unfamiliar.short") : alternative(item));
+    next.getStyleClass().remove("warning-text");
+    if (item.unfamiliar()) {
+      next.getStyleClass().add("warning-text");
+    }
+    String description =
+        fileName + ": " + (error != null ? error : best.getText() + ", " + next.getText());
     box.setAccessibleText(description);
     Tooltip.install(box, new Tooltip(description));
     setGraphic(box);
+  }
+
+  private String answer(ClassifiedPicture item) {
+    PredictedNumber number = item.number();
+    return number == null ? text(item.classes().get(0)) : formats.amount(number.value());
+  }
+
+  /** The range of a number, or the next class. */
+  private String alternative(ClassifiedPicture item) {
+    PredictedNumber number = item.number();
+    if (number != null) {
+      return texts.get(
+          "models.between", formats.amount(number.low()), formats.amount(number.high()));
+    }
+    return item.classes().size() > 1 ? text(item.classes().get(1)) : "";
   }
 
   private String text(ClassProbability one) {

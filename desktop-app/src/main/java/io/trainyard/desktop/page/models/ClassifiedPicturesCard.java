@@ -49,7 +49,7 @@ final class ClassifiedPicturesCard {
     grid.setCellHeight(ClassifiedPictureCell.HEIGHT);
     grid.setHorizontalCellSpacing(4);
     grid.setVerticalCellSpacing(4);
-    grid.setCellFactory(view -> new ClassifiedPictureCell(thumbnails::of, texts.formats(), open));
+    grid.setCellFactory(view -> new ClassifiedPictureCell(thumbnails::of, texts, open));
     VBox.setVgrow(grid, Priority.ALWAYS);
     filter.setAccessibleText(texts.get("models.filter"));
     filter.setOnAction(event -> applyFilter());

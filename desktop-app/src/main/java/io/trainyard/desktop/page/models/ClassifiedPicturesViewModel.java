@@ -142,7 +142,7 @@ final class ClassifiedPicturesViewModel {
         throw e;
       } else if (batch.size() == 1) {
         String error = FailureMessage.happened(texts, e.problem());
-        return List.of(new ClassifiedPicture(batch.get(0), List.of(), error));
+        return List.of(new ClassifiedPicture(batch.get(0), List.of(), error, null, false));
       }
       return batch.stream().flatMap(file -> classify(runId, List.of(file)).stream()).toList();
     }

@@ -12,6 +12,7 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.AssessedItem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ interface ModelApi {
 
   /** Classifies several image files. The answers are in the order of the files. */
   List<ItemPrediction> predictAll(String runId, List<Path> pictures);
+
+  /** The training pictures that are most like an image; empty for a model without an encoder. */
+  List<AssessedItem.Place> similar(String runId, byte[] picture);
 
   ModelDetails details(String runId);
 
@@ -69,6 +73,11 @@ interface ModelApi {
             .models()
             .predictPictures(runId, pictures, Invert.AUTO, Fit.AUTO, CLASSES_SHOWN)
             .predictions();
+      }
+
+      @Override
+      public List<AssessedItem.Place> similar(String runId, byte[] picture) {
+        return client.get().models().similar(runId, PictureFile.of(picture)).pictures();
       }
 
       @Override

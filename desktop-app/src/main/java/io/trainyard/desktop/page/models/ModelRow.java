@@ -8,6 +8,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param encoder the key of its pretrained encoder; null if it has none
  * @param modelId the id of the model file; null during training
  * @param score on the test split; null during training
+ * @param estimate null during training, and from an older master
  * @param bytes size of the model file; 0 during training
  * @param checkpointIteration iteration of the newest checkpoint; 0 for a finished model
  * @param epoch the current epoch; the last one of a finished model
@@ -38,6 +40,7 @@ record ModelRow(
     String datasetId,
     @Nullable String modelId,
     @Nullable Score score,
+    @Nullable Estimate estimate,
     long bytes,
     long checkpointIteration,
     int epoch,
@@ -50,6 +53,11 @@ record ModelRow(
 
   boolean learning() {
     return modelId == null;
+  }
+
+  /** What models are ranked by: the estimate, or else the test score. */
+  @Nullable Score expectedScore() {
+    return estimate == null ? score : estimate.score();
   }
 
   /** The model type and its encoder. */
@@ -87,6 +95,7 @@ record ModelRow(
         model.datasetId(),
         model.id(),
         model.testScore(),
+        model.estimate(),
         model.bytes(),
         0,
         model.epochs(),
@@ -104,6 +113,7 @@ record ModelRow(
         encoderOf(run.hyperparameters()),
         datasets.of(run),
         run.datasetId() == null ? "" : run.datasetId(),
+        null,
         null,
         null,
         0,

@@ -7,8 +7,8 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Clock;
 import java.util.Comparator;
@@ -88,10 +88,16 @@ final class ModelsTable extends TableView<ModelRow> {
   }
 
   private TableColumn<ModelRow, ModelRow> scoreColumn() {
-    ScoreTexts scores = ScoreTexts.usual(texts);
+    EstimateTexts scores = new EstimateTexts(texts);
     TableColumn<ModelRow, ModelRow> column =
-        column(scores.get("test"), 118, 118, row -> scores.value(row.score()), "number");
-    column.setComparator(Comparator.comparing(ModelRow::score, Score.BEST_FIRST).reversed());
+        column(
+            scores.heading(),
+            118,
+            118,
+            row -> scores.figure(row.estimate(), row.score()),
+            "number");
+    column.setComparator(
+        Comparator.comparing(ModelRow::expectedScore, Score.BEST_FIRST).reversed());
     column.getStyleClass().add("right");
     return column;
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PredictionViewModel {
   private final ModelApi api;
   private final TaskRunner tasks;
+  private final SimilarPicturesViewModel similar;
   private final ReadOnlyObjectWrapper<ModelRow> row = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<PredictionState> state =
       new ReadOnlyObjectWrapper<>(new PredictionState.NoQuestion());
@@ -37,6 +38,7 @@ final class PredictionViewModel {
     this.row.set(row);
     this.api = api;
     this.tasks = tasks;
+    this.similar = new SimilarPicturesViewModel(row.runId(), api, tasks);
   }
 
   ReadOnlyObjectProperty<ModelRow> row() {
@@ -45,6 +47,18 @@ final class PredictionViewModel {
 
   ReadOnlyObjectProperty<PredictionState> state() {
     return state.getReadOnlyProperty();
+  }
+
+  /** The training pictures that are most like the picture of the latest prediction. */
+  ReadOnlyObjectProperty<SimilarPicturesViewModel.Found> similar() {
+    return similar.found();
+  }
+
+  /** Whether similar training pictures follow the answer to the question. */
+  boolean findsSimilar() {
+    return question instanceof ModelQuestion.Picture
+        && row.get().encoder() != null
+        && !row.get().learning();
   }
 
   /** Whether an answer is awaited; the state may still have the one before. */
@@ -117,6 +131,7 @@ final class PredictionViewModel {
 
   void ask(ModelQuestion newest) {
     question = newest;
+    similar.clear();
     if (pending.get()) {
       nextQuestion = newest;
       return;
@@ -135,6 +150,7 @@ final class PredictionViewModel {
   /** Removes the question and ignores the running request. */
   void clear() {
     question = null;
+    similar.clear();
     nextQuestion = null;
     state.set(new PredictionState.NoQuestion());
   }
@@ -157,6 +173,10 @@ final class PredictionViewModel {
     nextQuestion = null;
     if (waiting != null) {
       ask(waiting);
+    } else if (result instanceof PredictionState.Predicted
+        && findsSimilar()
+        && question instanceof ModelQuestion.Picture picture) {
+      similar.find(picture);
     }
   }
 }

@@ -21,7 +21,7 @@ import javafx.scene.layout.VBox;
  * A share for each class as bars, in class order: its probability or accuracy. Shows at most ten.
  */
 final class ProbabilityBars extends VBox {
-  private static final int MAX_CLASSES = 10;
+  static final int MAX_CLASSES = 10;
   private static final int DIGITS = 2;
   private static final int NONE = -1;
 
@@ -34,8 +34,9 @@ final class ProbabilityBars extends VBox {
   }
 
   /** Reuses the rows, so that the layout stays stable while the user draws. */
-  void show(Prediction prediction) {
-    show(mostProbable(prediction.classes()), prediction.classes().get(0).index());
+  void show(Prediction prediction, int maxClasses) {
+    List<ClassProbability> classes = prediction.classes().stream().limit(maxClasses).toList();
+    show(mostProbable(classes), classes.get(0).index());
   }
 
   /** Shows the accuracy of the classes that the model recognises worst. */

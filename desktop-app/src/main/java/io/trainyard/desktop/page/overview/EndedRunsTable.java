@@ -8,9 +8,9 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.page.runs.RunEntryTexts;
 import io.trainyard.desktop.page.runs.RunGroup;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +68,7 @@ final class EndedRunsTable {
       texts.get("overview.column.run"),
       texts.get("overview.column.model"),
       texts.get("overview.column.dataset"),
-      ScoreTexts.usual(texts).get("test"),
+      new EstimateTexts(texts).heading(),
       texts.get("overview.column.took"),
       texts.get("overview.column.state"),
       ""
@@ -92,7 +92,7 @@ final class EndedRunsTable {
     String dataset = context.connection().snapshot().get().datasets().of(run);
     grid.add(new Label(dataset), 2, row);
 
-    grid.add(whole(new Label(ScoreTexts.usual(texts).value(run.testScore()))), 3, row);
+    grid.add(whole(new Label(new EstimateTexts(texts).figure(run))), 3, row);
     String took = entryTexts.duration(entry, now).map(formats::duration).orElse(LocalFormats.NONE);
     grid.add(whole(new Label(took)), 4, row);
     StatePill state = new StatePill();

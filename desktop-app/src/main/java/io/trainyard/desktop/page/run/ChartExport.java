@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class ChartExport {
     } else if (metric instanceof Metric.Epoch epoch) {
       values.put("validation_loss", epoch.validationLoss());
       values.put("validation_accuracy", epoch.validationAccuracy());
+      values.put("validation_error", Score.errorOf(epoch.validationScore()));
     }
     values.forEach((figure, value) -> write(figure, metric, value, out));
   }

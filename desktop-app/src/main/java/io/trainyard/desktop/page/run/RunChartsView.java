@@ -9,6 +9,7 @@ import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.chart.ValueAxisRange;
+import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;

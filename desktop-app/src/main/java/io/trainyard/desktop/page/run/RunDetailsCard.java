@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Origin;
@@ -10,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogCard;
@@ -33,8 +33,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * A card with the log of a run, its configuration and origin, the accuracy of each class, the
- * confusion matrix and the attempts. Use it on the JavaFX thread.
+ * A card with the log of a run, its configuration and origin, and its attempts. Use it on the
+ * JavaFX thread.
  */
 final class RunDetailsCard {
   private static final double FACT_WIDTH = 340;
@@ -45,8 +45,9 @@ final class RunDetailsCard {
   private final Label modelChoice = LabelFactory.wrapped("", "muted");
   private final VBox attempts = new VBox();
   private final LogCard log;
-  private final ConfusionView confusion;
-  private final ClassAccuracyView classAccuracy;
+
+  private final CardTabs choice = new CardTabs();
+
   private final PanelCard card;
 
   /** A name and its value. */
@@ -61,29 +62,14 @@ final class RunDetailsCard {
     this.log = log;
     this.context = context;
     this.texts = context.texts();
-    this.confusion = new ConfusionView(context);
-    this.classAccuracy = new ClassAccuracyView(texts);
-    CardTabs choice = new CardTabs();
     this.card = new PanelCard(choice);
     Node settings = scrolled(new VBox(12, modelChoice, configuration));
     modelChoice.managedProperty().bind(modelChoice.textProperty().isNotEmpty());
     Node attemptsPane = scrolled(attempts);
     choice.add(texts.get("run.log"), () -> show(log.lines(), log.tools()));
     choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
-    choice.add(texts.get("run.class"), () -> show(classAccuracy, List.of()));
-    choice.add(texts.get("run.confusion"), () -> show(confusion, List.of()));
     choice.add(texts.get("run.attempts"), () -> show(attemptsPane, List.of()));
     choice.select(0);
-    restyle();
-    context.activeTheme().theme().addListener((p, before, now) -> restyle());
-  }
-
-  private void restyle() {
-    confusion
-        .matrix()
-        .colours(
-            context.activeTheme().palette().colour("success"),
-            context.activeTheme().palette().colour("danger"));
   }
 
   private void show(Node content, List<Node> tools) {
@@ -103,17 +89,12 @@ final class RunDetailsCard {
     return card;
   }
 
-  void showClasses(List<ClassAccuracy> classes) {
-    classAccuracy.show(classes);
-    confusion.matrix().showNames(classes.stream().map(ClassAccuracy::name).toList());
-  }
-
   void show(RunView run) {
     log.setLive(!run.state().isTerminal());
     configuration.getChildren().setAll(facts(run).stream().map(this::row).toList());
     ModelChoice why = run.choice();
     modelChoice.setText(why == null ? "" : ReasonTexts.of(texts, why));
-    confusion.show(run);
+
     attempts.getChildren().setAll(attemptRows(run));
   }
 

@@ -1,23 +1,25 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
-import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
+import io.trainyard.desktop.page.result.ResultView;
 import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.task.BlockingWork;
-import io.trainyard.desktop.text.ClassAccuracyTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -31,11 +33,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
 import javafx.embed.swing.SwingFXUtils;
+import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.SnapshotParameters;
@@ -43,25 +47,33 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.paint.Color;
 import javafx.scene.transform.Transform;
 import javafx.stage.FileChooser;
+import javafx.stage.Window;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
+import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/** The page of one run: key figures, live charts, log, configuration and actions. */
+/** The page of one run: its result, key figures, live charts, log, configuration and actions. */
 public final class RunPage implements SelectedRunsPage {
   private static final Duration REFRESH_INTERVAL = Duration.millis(250);
 
   /** Keeps exported charts sharp in print and on high-resolution screens. */
   private static final double EXPORT_SCALE = 2;
 
+  private static final int RESULT = 0;
+  private static final int TRAINING = 1;
+
   private final PageContext context;
+  private final BiFunction<FileChooser, Window, @Nullable File> saveDialog;
   private final Translations texts;
   private final RunViewModel viewModel;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
@@ -74,7 +86,10 @@ public final class RunPage implements SelectedRunsPage {
   private final PreparationCard preparation;
   private final RunStatePill pill;
   private final ConfirmationBar confirmationBar;
-  private final VBox verdict = new VBox();
+  private final ResultView result;
+  private final CardTabs views = new CardTabs();
+  private final HBox resultBar = LabelFactory.line(12, views, LabelFactory.spacer());
+  private final VBox failure = new VBox();
   private final VBox page = new VBox();
   private final Map<RunAction, Button> buttons = new EnumMap<>(RunAction.class);
   private final Button more = new Button();
@@ -83,6 +98,16 @@ public final class RunPage implements SelectedRunsPage {
       new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
 
   public RunPage(PageContext context) {
+    this(context, FileChooser::showSaveDialog);
+  }
+
+  /**
+   * Creates the page.
+   *
+   * @param saveDialog asks for the file to write; null if the user cancels
+   */
+  RunPage(PageContext context, BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
+    this.saveDialog = saveDialog;
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new RunViewModel(context);
@@ -94,6 +119,7 @@ public final class RunPage implements SelectedRunsPage {
     this.preparation = new PreparationCard(texts);
     this.pill = new RunStatePill(texts);
     this.confirmationBar = new ConfirmationBar(texts);
+    this.result = new ResultView(context);
     build();
     buildActions();
     bind();
@@ -110,13 +136,32 @@ public final class RunPage implements SelectedRunsPage {
     }
     queued.setVisible(false);
     page.getStyleClass().add("run-page");
-    verdict.managedProperty().bind(verdict.visibleProperty());
-    verdict.setVisible(false);
-    page.getChildren()
-        .addAll(confirmationBar, preparation, figures, verdict, queued, charts, details.card());
+    for (Region part : List.of(failure, resultBar)) {
+      part.managedProperty().bind(part.visibleProperty());
+      part.setVisible(false);
+    }
+    page.getChildren().addAll(confirmationBar, resultBar, buildViews());
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
+  }
+
+  /** Both views keep their size, so that the charts can be exported while the result is shown. */
+  private Node buildViews() {
+    VBox training = new VBox(preparation, figures, failure, queued, charts, details.card());
+    training.getStyleClass().add("run-column");
+    result.visibleProperty().bind(training.visibleProperty().not());
+    views.add(texts.get("run.view.result"), () -> training.setVisible(false));
+    views
+        .add(texts.get("run.view.training"), () -> training.setVisible(true))
+        .setId("run-training");
+    views.select(TRAINING);
+    views.getStyleClass().add("view-tabs");
+    StackPane both = new StackPane(training, result);
+    both.setMinSize(0, 0);
+    both.setAlignment(Pos.TOP_LEFT);
+    VBox.setVgrow(both, Priority.ALWAYS);
+    return both;
   }
 
   private void buildActions() {
@@ -140,6 +185,12 @@ public final class RunPage implements SelectedRunsPage {
     more.setOnAction(event -> menu.show(more, Side.BOTTOM, 0, 4));
     actions.addAll(buttons.values());
     actions.add(more);
+    Button report =
+        Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), this::saveReport);
+    report.setId("run-report");
+    report.getStyleClass().add("small");
+    report.setTooltip(new Tooltip(texts.get("run.report.hint")));
+    resultBar.getChildren().add(report);
     showActions(Set.of());
   }
 
@@ -170,30 +221,33 @@ public final class RunPage implements SelectedRunsPage {
   private void bind() {
     viewModel.run().addListener((property, before, now) -> runChanged(before, now));
     viewModel.telemetry().addListener((property, before, now) -> log.show(now.logBook()));
-    viewModel.classes().addListener((property, before, now) -> showClasses(now));
+
     viewModel.flags().addListener((property, before, now) -> charts.flags(now));
   }
 
-  private void showClasses(List<ClassAccuracy> classes) {
-    details.showClasses(classes);
-    boolean guessing = ClassAccuracy.baselineNotBeaten(classes).isPresent();
-    showVerdict(
-        StatusTone.WARNING,
-        new ClassAccuracyTexts(texts).problem(classes),
-        guessing ? texts.get("run.class.hint") : "");
-  }
-
-  private void showVerdict(StatusTone tone, String problem, String hint) {
-    verdict.getChildren().setAll(new ProblemBox(tone, problem, hint));
-    verdict.setVisible(!problem.isEmpty());
+  /** A run that has succeeded opens with its result; others have only their training. */
+  private void showResult(@Nullable RunView before, @Nullable RunView now) {
+    resultBar.setVisible(now != null && now.result() != null);
+    if (now == null || now.result() == null) {
+      views.select(TRAINING);
+    } else if (before == null || before.result() == null) {
+      result.show(now);
+      // Otherwise the focus of the hidden view would move on to a button that starts a run.
+      if (page.isFocusWithin()) {
+        views.getChildren().get(RESULT).requestFocus();
+      }
+      views.select(RESULT);
+    }
   }
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     pill.show(now);
+    showResult(before, now);
+    failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions(now == null ? Set.of() : AllowedRunActions.of(now.state()));
     if (now == null) {
       chartSettings.zoom().set(null);
-      verdict.setVisible(false);
+
       preparation.setVisible(false);
       return;
     }
@@ -202,7 +256,9 @@ public final class RunPage implements SelectedRunsPage {
     }
     details.show(now);
     if (now.state() == RunState.FAILED) {
-      showVerdict(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now));
+      failure
+          .getChildren()
+          .setAll(new ProblemBox(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now)));
     }
     refresh();
   }
@@ -244,6 +300,20 @@ public final class RunPage implements SelectedRunsPage {
     }
   }
 
+  private void saveReport() {
+    RunView run = viewModel.run().get();
+    if (run != null) {
+      RunsClient runs = context.connection().client().runs();
+      export(
+          "html",
+          file ->
+              progress -> {
+                runs.downloadReport(run.runId(), file);
+                return file;
+              });
+    }
+  }
+
   private void exportCsv() {
     RunView run = viewModel.run().get();
     if (run != null) {
@@ -264,7 +334,7 @@ public final class RunPage implements SelectedRunsPage {
     FileChooser chooser = FileChoosers.file(texts.get("run.export"));
     chooser.setInitialFileName(viewModel.title().get() + "." + ending);
     chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(ending, "*." + ending));
-    File file = chooser.showSaveDialog(page.getScene().getWindow());
+    File file = saveDialog.apply(chooser, page.getScene().getWindow());
     if (file != null) {
       context.run(
           texts.get("run.export"),

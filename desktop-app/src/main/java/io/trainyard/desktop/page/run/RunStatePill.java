@@ -27,7 +27,7 @@ final class RunStatePill {
   void show(@Nullable RunView run) {
     pill.setVisible(run != null);
     if (run != null) {
-      pill.show(StatusTone.of(run.state()), word(run));
+      pill.show(StatusTone.of(run), word(run));
       pill.explain(ReasonTexts.of(texts, run));
     }
   }

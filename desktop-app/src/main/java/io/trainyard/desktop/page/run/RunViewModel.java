@@ -2,9 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.ContinueRequest;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.chart.ChartFlag;
@@ -17,7 +15,6 @@ import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -39,8 +36,7 @@ public final class RunViewModel implements AutoCloseable {
       new ReadOnlyObjectWrapper<>(new RunTelemetry());
   private final ReadOnlyObjectWrapper<List<ChartFlag>> flags =
       new ReadOnlyObjectWrapper<>(List.of());
-  private final ReadOnlyObjectWrapper<List<ClassAccuracy>> classes =
-      new ReadOnlyObjectWrapper<>(List.of());
+
   private final ReadOnlyStringWrapper title = new ReadOnlyStringWrapper("");
   private final ReadOnlyBooleanWrapper requestPending = new ReadOnlyBooleanWrapper(false);
   private final Map<Long, Instant> checkpoints = new TreeMap<>();
@@ -72,11 +68,6 @@ public final class RunViewModel implements AutoCloseable {
     return flags.getReadOnlyProperty();
   }
 
-  /** How well the run recognises each class; empty until it has succeeded. */
-  public ReadOnlyObjectProperty<List<ClassAccuracy>> classes() {
-    return classes.getReadOnlyProperty();
-  }
-
   public ReadOnlyStringProperty title() {
     return title.getReadOnlyProperty();
   }
@@ -97,7 +88,7 @@ public final class RunViewModel implements AutoCloseable {
     loading = false;
     checkpoints.clear();
     run.set(null);
-    classes.set(List.of());
+
     title.set(
         context
             .connection()
@@ -188,29 +179,6 @@ public final class RunViewModel implements AutoCloseable {
     title.set(RunTexts.name(next));
     flags.set(chartFlags.of(next, checkpoints));
     run.set(next);
-    RunResult result = next.result();
-    if (result != null && classes.get().isEmpty()) {
-      classes.set(ClassAccuracy.of(result, List.of()));
-      loadClassNames(
-          next.runId(), Objects.requireNonNullElse(next.datasetId(), next.dataset()), result);
-    }
-  }
-
-  /** If the dataset was deleted, the classes keep their numbers. */
-  private void loadClassNames(String id, String dataset, RunResult result) {
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(
-                    dataset,
-                    progress -> context.connection().client().datasets().find(dataset).labels())
-                .onSuccess(
-                    (List<String> names) -> {
-                      if (id.equals(runId)) {
-                        classes.set(ClassAccuracy.of(result, names));
-                      }
-                    })
-                .onFailure(failure -> {}));
   }
 
   public void pause() {

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.Locale;
 import java.util.Set;
@@ -18,6 +19,9 @@ final class TrainCommandLine {
           HyperparameterCatalog.FILTERS,
           HyperparameterCatalog.WEIGHT_DECAY,
           HyperparameterCatalog.SCHEDULE);
+
+  private static final Set<HyperparameterDefinition<?>> FOLLOW_RECIPE =
+      Set.of(HyperparameterCatalog.WARMUP_EPOCHS, HyperparameterCatalog.KEEP);
 
   private TrainCommandLine() {}
 
@@ -40,6 +44,9 @@ final class TrainCommandLine {
 
   /** A run records what differs from its model type, but the command starts from the dataset. */
   private static boolean dependsOnDataset(HyperparameterDefinition<?> one, RunView run) {
+    if (TabularRecipe.isUsedBy(run.hyperparameters()) && FOLLOW_RECIPE.contains(one)) {
+      return true;
+    }
     return FOLLOW_DATASET.contains(one)
         && one.defaultOf(run.model()).isPresent()
         && (Encoder.of(run.hyperparameters()).isPresent()

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.Trial;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import java.util.Comparator;
 import java.util.List;
@@ -36,13 +37,13 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
     return searchId().map(RunTexts::shortId).orElse(id);
   }
 
-  /** The best run: of a search its best trial, otherwise the one with the best test score. */
+  /** The best run: of a search its best trial, otherwise the one with the best expected score. */
   public RunView best() {
     String bestTrial = search == null ? null : search.bestRunId();
     return runs.stream()
         .filter(run -> run.runId().equals(bestTrial))
         .findFirst()
-        .or(() -> runs.stream().min(Comparator.comparing(RunView::testScore, Score.BEST_FIRST)))
+        .or(() -> runs.stream().min(Comparator.comparing(EstimateTexts::score, Score.BEST_FIRST)))
         .orElse(runs.get(0));
   }
 

@@ -2,13 +2,16 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -16,20 +19,41 @@ import java.util.stream.Stream;
  * A result by which successful runs can be charted. Immutable.
  *
  * @param value the value of a result
+ * @param format for the axis
+ * @param text for the reading of one result
  */
 record RunMeasure(
     String label,
     ToDoubleFunction<RunResult> value,
     DoubleFunction<String> format,
+    Function<RunResult, String> text,
     Comparator<Double> bestFirst) {
+  private RunMeasure(
+      String label,
+      ToDoubleFunction<RunResult> value,
+      DoubleFunction<String> format,
+      Comparator<Double> bestFirst) {
+    this(label, value, format, result -> format.apply(value.applyAsDouble(result)), bestFirst);
+  }
+
   private static RunMeasure ofTest(ScoreTexts scores, ToDoubleFunction<RunResult> value) {
     return new RunMeasure(scores.get("test"), value, scores::value, scores.metric().bestFirst());
   }
 
   private static RunMeasure ofScore(Translations texts, ScoreMetric metric) {
-    return ofTest(
-        new ScoreTexts(texts, metric),
-        result -> result.testScore().metric() == metric ? result.testScore().value() : Double.NaN);
+    ScoreTexts scores = new ScoreTexts(texts, metric);
+    return new RunMeasure(
+        scores.get("expected"),
+        result -> result.testScore().metric() == metric ? expected(result) : Double.NaN,
+        scores::value,
+        result ->
+            new EstimateTexts(texts).figure(result.withEstimate().estimate(), result.testScore()),
+        metric.bestFirst());
+  }
+
+  private static double expected(RunResult result) {
+    Estimate estimate = result.withEstimate().estimate();
+    return estimate == null ? result.testScore().value() : estimate.value();
   }
 
   /** The measures of these results, the most important first. Every result has a loss. */

@@ -138,7 +138,8 @@ final class RunScatterView extends VBox {
               List.of(values.values().get(i), results.get(i)),
               List.of(
                   new Reading(x.label(), x.textOf(run), null),
-                  new Reading(y.label(), y.format().apply(results.get(i)), null))));
+                  new Reading(
+                      y.label(), y.text().apply(Objects.requireNonNull(run.result())), null))));
     }
     return new ChartItems(List.of(values.axis(), resultAxis), items);
   }

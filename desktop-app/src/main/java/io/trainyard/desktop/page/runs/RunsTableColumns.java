@@ -7,10 +7,10 @@ import io.trainyard.desktop.control.ColumnHeadings;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class RunsTableColumns {
   /** Enough for "12 min 34 s". */
   private static final int DURATION_WIDTH = 108;
 
-  /** The id under which saved settings know the column of the test score. */
+  /** The id under which saved settings know the column of the expected score. */
   static final String SCORE = "accuracy";
 
   private final PageContext context;
@@ -100,11 +100,10 @@ final class RunsTableColumns {
   }
 
   private TableColumn<RunRow, RunEntry> score() {
-    ScoreTexts scores = ScoreTexts.usual(texts);
-    RunColumn column = new RunColumn(entry -> SortValue.ofScore(entry.run().testScore()));
+    EstimateTexts scores = new EstimateTexts(texts);
+    RunColumn column = new RunColumn(entry -> SortValue.ofScore(EstimateTexts.score(entry.run())));
     return numeric(
-        titled(column, SCORE, scores.get("test"), 116),
-        entry -> scores.value(entry.run().testScore()));
+        titled(column, SCORE, scores.heading(), 116), entry -> scores.figure(entry.run()));
   }
 
   private TableColumn<RunRow, ?> duration() {

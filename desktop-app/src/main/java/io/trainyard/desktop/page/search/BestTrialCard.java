@@ -13,6 +13,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -30,6 +31,7 @@ final class BestTrialCard {
   private final SearchTexts searchTexts;
   private final KeyFigureLabel score;
   private final Label settings = LabelFactory.wrapped("", "medium");
+  private final Label noise = LabelFactory.wrapped("", "caption");
   private final StatePill label = new StatePill();
   private final Button open;
   private final TextField command = new TextField();
@@ -54,6 +56,7 @@ final class BestTrialCard {
     copy.setId("copy-command");
     commandLine = LabelFactory.line(4, command, copy);
     commandLine.managedProperty().bind(commandLine.visibleProperty());
+    noise.managedProperty().bind(noise.textProperty().isNotEmpty());
     label.managedProperty().bind(label.visibleProperty());
     score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
     node =
@@ -61,6 +64,7 @@ final class BestTrialCard {
                 texts.get("search.best"),
                 LabelFactory.line(16, score, LabelFactory.spacer(), open),
                 settings,
+                noise,
                 commandLine)
             .withAction(label);
   }
@@ -81,6 +85,9 @@ final class BestTrialCard {
             .map(TrialView::settings)
             .map(searchTexts::settings)
             .orElse(bestRunId.isEmpty() ? texts.get("search.noBest") : ""));
+    List<Integer> close = search.withinNoise();
+    noise.setText(
+        close.isEmpty() ? "" : texts.get("search.withinNoise", close.size(), close.get(0)));
     label.setVisible(search.label() != null);
     label.show(StatusTone.SUCCESS, String.valueOf(search.label()));
     commandLine.setVisible(search.command() != null);

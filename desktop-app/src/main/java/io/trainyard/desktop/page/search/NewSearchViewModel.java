@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
@@ -214,10 +215,12 @@ final class NewSearchViewModel {
     Map<String, String> space = new LinkedHashMap<>();
     varied.forEach(row -> space.put(row.key(), row.values().get().strip()));
     String typedName = name.get().isBlank() ? null : name.get().strip();
-    Map<String, Object> common =
-        encoder()
-            .map(one -> Map.<String, Object>of(HyperparameterCatalog.ENCODER.key(), one.key()))
-            .orElse(Map.of());
+    Map<String, Object> common = new LinkedHashMap<>();
+    encoder().ifPresent(one -> common.put(HyperparameterCatalog.ENCODER.key(), one.key()));
+    if (TabularRecipe.isUsedBy(suitable.defaultsOf(model.get()))
+        && free().contains(HyperparameterCatalog.RECIPE)) {
+      common.put(HyperparameterCatalog.RECIPE.key(), TabularRecipe.NAME);
+    }
     return new SearchRequest(
         model.get().type().name(),
         space,

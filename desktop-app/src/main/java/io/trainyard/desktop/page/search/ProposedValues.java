@@ -30,6 +30,7 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
           Map.entry("dropout", "0,0.2,0.5"),
           Map.entry("weightDecay", RANGE),
           Map.entry("warmupEpochs", "0,0.5,1"),
+          Map.entry("folds", "3,5,10"),
           Map.entry("shift", "0,0.1,0.2"),
           Map.entry("rotation", "0,10,20"),
           Map.entry("zoom", "0,0.1,0.2"),

@@ -96,6 +96,9 @@ final class AdditionalSettings {
     if (known == null) {
       return true;
     }
+    if (one == HyperparameterCatalog.CLASS_WEIGHTS && known.numberLabel() != null) {
+      return false;
+    }
     return switch (one.group()) {
       case AUGMENTATION -> !known.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
       case STOPPING -> known.validationItems() > 0;

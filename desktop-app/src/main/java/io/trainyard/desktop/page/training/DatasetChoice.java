@@ -192,7 +192,9 @@ final class DatasetChoice {
                 .map(String::valueOf)
                 .collect(Collectors.joining(" × "));
     return texts.get(
-        dataset.synthetic() ? "training.syntheticFacts" : "training.facts",
+        dataset.synthetic()
+            ? "training.syntheticFacts"
+            : dataset.numberLabel() == null ? "training.facts" : "training.numberFacts",
         dataset.trainingItems(),
         dataset.testItems(),
         shape,

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.control.ModelOptions;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -132,7 +134,24 @@ final class NewTrainingViewModel {
     return Optional.ofNullable(options.recommendation())
         .filter(best -> parent == null && isRecommended(model.get()))
         .filter(best -> Encoder.of(best.hyperparameters()).equals(additional.encoder(model.get())))
+        .filter(best -> !changesTheMethod())
         .map(Recommendation::choice);
+  }
+
+  /** The sentence about a recommendation names its recipe and its folds. */
+  private boolean changesTheMethod() {
+    Set<String> changed = additional.changed(model.get()).keySet();
+    return changed.contains(HyperparameterCatalog.RECIPE.key())
+        || changed.contains(HyperparameterCatalog.FOLDS.key());
+  }
+
+  boolean usesTabularRecipe() {
+    return TabularRecipe.NAME.equals(
+        additional.request(model.get()).get(HyperparameterCatalog.RECIPE.key()));
+  }
+
+  long folds() {
+    return additional.value(HyperparameterCatalog.FOLDS, model.get());
   }
 
   /** The models of a race. Encoding may take long, so an encoder needs a reason to take part. */
@@ -347,7 +366,7 @@ final class NewTrainingViewModel {
 
   /** Whether the master is to choose the encoder, so that the run records why it was chosen. */
   boolean leavesModelOpen() {
-    return model.get().pretrained() && choice().isPresent();
+    return (model.get().pretrained() || usesTabularRecipe()) && choice().isPresent();
   }
 
   /**
@@ -403,7 +422,8 @@ final class NewTrainingViewModel {
 
   /** Iterations per epoch; empty if unknown. */
   Optional<Long> iterationsPerEpoch() {
-    if (items <= 0 || batchError().isPresent()) {
+    // Each fold learns other items than the training split.
+    if (items <= 0 || batchError().isPresent() || folds() > 1) {
       return Optional.empty();
     }
     long batch = parseWhole(batchSize.get());

@@ -7,6 +7,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -34,6 +35,9 @@ record TrainingForecast(
     steps.add(queueStep());
     steps.add(dataStep());
     encoder().ifPresent(one -> steps.add(texts.get("training.will.encode", one.key())));
+    if (form.folds() > 1) {
+      steps.add(texts.get("training.will.folds", form.folds()));
+    }
     form.iterationsPerEpoch()
         .filter(each -> form.epochsError().isEmpty())
         .ifPresent(
@@ -78,7 +82,13 @@ record TrainingForecast(
   }
 
   private long items() {
-    return dataset == null ? 0 : dataset.trainingItems();
+    if (dataset == null) {
+      return 0;
+    }
+    // With folds, all networks but one learn each item.
+    return form.folds() > 1
+        ? (form.folds() - 1) * (dataset.trainingItems() + dataset.validationItems())
+        : dataset.trainingItems();
   }
 
   /** Estimate from the speed of the last run with this model type; empty without one. */
@@ -97,6 +107,7 @@ record TrainingForecast(
     return snapshot.runs().stream()
         .filter(run -> run.model() == form.model().get().type())
         .filter(run -> Encoder.of(run.hyperparameters()).equals(encoder()))
+        .filter(run -> TabularRecipe.isUsedBy(run.hyperparameters()) == form.usesTabularRecipe())
         .filter(condition)
         .map(RunView::result)
         .filter(Objects::nonNull)

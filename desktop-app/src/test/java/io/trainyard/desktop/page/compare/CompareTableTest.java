@@ -65,15 +65,20 @@ class CompareTableTest {
   }
 
   @Test
-  void beginsWithTheTestAccuracyAndHasNoRowWithoutResults() throws Exception {
+  void beginsWithTheEstimateAndHasNoRowWithoutResults() throws Exception {
     Comparison comparison =
         new Comparison(
             List.of(outcome("a"), outcome("b")),
             List.of(new Setting(Setting.Key.SEED, List.of("1", "2"))));
 
-    List<String> texts = texts(comparison);
+    List<RunView> runs =
+        List.of(SampleRuns.estimated("a", 0.9, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
+    List<String> texts =
+        texts(comparison, new ClusterSnapshot(null, null, runs, DatasetNames.NONE, Instant.EPOCH));
 
-    assertThat(texts.indexOf("Testgenauigkeit")).isEqualTo(2).isLessThan(texts.indexOf("Seed"));
+    assertThat(texts.subList(2, 4))
+        .containsExactly("Erwartet bei neuen Elementen", "90 % (85 bis 94)");
+    assertThat(texts).containsSubsequence("Seed", "Testgenauigkeit");
     assertThat(texts).noneMatch(text -> text.startsWith("Validierungsverlust"));
   }
 

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -14,6 +18,7 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +86,56 @@ class UploadPreviewViewModelTest {
     assertThat(column("port").use()).isEqualTo(ColumnUse.CLASS);
     assertThat(column("survived").use()).isEqualTo(ColumnUse.YES_NO);
     assertThat(sentOptions().label()).isEqualTo("port");
+  }
+
+  @Test
+  void theKindOfALabelEndsWithIt() {
+    viewModel.predict(LabelKind.NUMBER);
+    tasks.doAll();
+    assertThat(sentOptions().fields())
+        .containsEntry("label", "survived")
+        .containsEntry("predict", "number");
+
+    viewModel.predict("port");
+    tasks.doAll();
+
+    assertThat(sentOptions().fields()).containsEntry("label", "port").doesNotContainKey("predict");
+  }
+
+  @Test
+  void warningsProposeTheOptionsThatMendThem() {
+    DataWarning inTime =
+        DataWarning.of(ImportNote.ORDERED_IN_TIME, Map.of("split", "time"), "day", "May", "June");
+    UploadPreview preview =
+        new UploadPreview(
+            "table",
+            List.of(1),
+            List.of(),
+            9,
+            0,
+            List.of(),
+            0,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            null,
+            List.of(inTime));
+
+    for (String warning :
+        List.of(
+            inTime.sentence(),
+            ImportNote.SIMILAR_CLASSES.sentence("Cat and cat"),
+            ImportNote.LABEL_GUESSED.sentence("survived", "fare"))) {
+      viewModel.apply(WarningRemedy.of(warning, preview).orElseThrow());
+      tasks.doAll();
+    }
+
+    assertThat(sentOptions().fields())
+        .containsAllEntriesOf(
+            Map.of("split", "time", "mergeClasses", "true", "label", "fare", "delimiter", ";"));
+    assertThat(viewModel.undoable().get()).isTrue();
+    assertThat(WarningRemedy.of(ImportNote.EMPTY_COLUMN.sentence(3), preview)).isEmpty();
   }
 
   @Test

@@ -1,7 +1,10 @@
 package io.trainyard.desktop.page.models;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
@@ -18,12 +21,16 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Estimate;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster that responds immediately and records all calls. */
@@ -97,6 +104,15 @@ final class FakeModelApi implements ModelApi {
                   null,
                   null);
             })
+        .toList();
+  }
+
+  @Override
+  public List<AssessedItem.Place> similar(String runId, byte[] picture) {
+    requests.add("similar " + runId + " " + picture.length);
+    check();
+    return Stream.of("rose", "tulip", "daisy")
+        .map(label -> new AssessedItem.Place("training", 0, ItemSample.picture(label, picture)))
         .toList();
   }
 
@@ -180,6 +196,14 @@ final class FakeModelApi implements ModelApi {
         2_703_221,
         NOW.minusSeconds(600),
         List.of(labels));
+  }
+
+  /** A model with an encoder for pictures, whose estimate differs from its test accuracy. */
+  static ModelView pretrained(String run, double estimate, double testAccuracy) throws IOException {
+    ObjectNode model = (ObjectNode) Json.tree(Json.bytes(model(run, ModelType.MLP, testAccuracy)));
+    model.withObject("/hyperparameters").put("encoder", "resnet18");
+    model.putPOJO("estimate", Estimate.ofAccuracy(estimate, 0.5, 200, 200));
+    return Json.read(Json.bytes(model), ModelView.class);
   }
 
   /** A run in training; it can predict only if it has a checkpoint. */

@@ -115,6 +115,25 @@ class ModelsPageTest {
   }
 
   @Test
+  void showsSimilarTrainingPicturesOnlyForAModelWithAnEncoder() throws Exception {
+    api.models.add(FakeModelApi.pretrained("encoded", 0.912, 0.85));
+    api.models.add(FakeModelApi.model("plain", ModelType.CNN, 0.9881));
+
+    List<String> words =
+        onWindow(
+            () -> {
+              ModelsPage page = shown(Theme.LIGHT);
+              page.pad().setDrawing(seven());
+              held.doAll();
+              picture(page, Theme.LIGHT, "models-similar");
+              return words(page.node());
+            });
+
+    assertThat(words).containsOnlyOnce("Similar training pictures", "rose", "tulip", "daisy");
+    assertThat(api.requests).noneMatch(asked -> asked.startsWith("similar plain"));
+  }
+
+  @Test
   void explainsHowToGetAModelWhenThereIsNone() throws Exception {
     List<String> words =
         onWindow(
@@ -147,13 +166,13 @@ class ModelsPageTest {
 
   @Test
   void keepsTheOrderWhenTheModelsChange() throws Exception {
-    api.models.add(FakeModelApi.model("a", ModelType.CNN, 0.95));
+    api.models.add(FakeModelApi.pretrained("a", 0.95, 0.99));
     api.models.add(FakeModelApi.model("b", ModelType.CNN, 0.97));
     TableView<ModelRow> table =
         onWindow(
             () -> {
               TableView<ModelRow> shown = table(shown(Theme.DARK));
-              shown.getSortOrder().add(column(shown, "Test accuracy"));
+              shown.getSortOrder().add(column(shown, "Expected score"));
               return shown;
             });
     assertThat(accuracies(table)).containsExactly(0.97, 0.95);
@@ -181,7 +200,7 @@ class ModelsPageTest {
 
   private static List<Double> accuracies(TableView<ModelRow> table) throws Exception {
     return onWindow(
-        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.score())).toList());
+        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.expectedScore())).toList());
   }
 
   private static List<String> offered(ModelsPage page) {

@@ -159,6 +159,7 @@ class PredictionCardTest {
             "id",
             "m",
             null,
+            null,
             1,
             0,
             1,

@@ -99,6 +99,15 @@ class OverviewPageTest {
   }
 
   @Test
+  void anEndedRunShowsItsEstimate() throws Exception {
+    RunView run = SampleRuns.estimated("a", 0.912, 0.85);
+
+    assertThat(WindowThread.get(() -> tell(run).lookupAll(".label")))
+        .extracting(label -> ((Label) label).getText())
+        .contains("Expected score", "91 %");
+  }
+
+  @Test
   void aNarrowPageHasOneCardLess() throws Exception {
     Hyperlink more =
         (Hyperlink)

@@ -23,6 +23,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -67,7 +68,12 @@ class RunPageTest {
     UiThread ui = new UiThread();
     taskRunner = new TaskRunner(ui);
     context = desktop(ui);
-    page = onWindow(() -> new RunPage(context));
+    page =
+        onWindow(
+            () ->
+                new RunPage(
+                    context,
+                    (chooser, owner) -> folder.resolve(chooser.getInitialFileName()).toFile()));
     onWindow(
         () -> {
           Stage stage = new Stage();
@@ -191,6 +197,23 @@ class RunPageTest {
         .filter(button -> button.getText().equals("log"))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void savesTheReportInTheChosenFile() throws Exception {
+    byte[] html = "<!doctype html><h1>Größe</h1>".getBytes(StandardCharsets.UTF_8);
+    master.on("/api/v1/runs/" + ExampleRun.ID + "/report", html);
+    await().atMost(LIMIT).until(() -> texts().contains("3 m 10 s"));
+
+    onWindow(
+        () -> {
+          ((Button) page.node().lookup("#run-report")).fire();
+          return page;
+        });
+
+    String saved = context.texts().get("run.export.done");
+    await().atMost(LIMIT).until(() -> onWindow(() -> opened.contains(saved)));
+    assertThat(folder.resolve("fashion-cnn-7.html")).hasBinaryContent(html);
   }
 
   @Test

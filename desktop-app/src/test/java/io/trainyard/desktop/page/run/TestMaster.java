@@ -35,7 +35,10 @@ public final class TestMaster implements AutoCloseable {
     server.start();
   }
 
-  /** Sets the response for a path. A {@link Problem} sets its status code, too. */
+  /**
+   * Sets the response for a path. A {@link Problem} sets its status code, too; bytes are sent as
+   * they are.
+   */
   public TestMaster on(String path, Object body) {
     return onEach(path, () -> body);
   }
@@ -51,10 +54,10 @@ public final class TestMaster implements AutoCloseable {
           requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
           queries.put(path, String.valueOf(exchange.getRequestURI().getQuery()));
           exchange.getRequestBody().readAllBytes();
-          byte[] json = Json.bytes(body);
+          byte[] bytes = body instanceof byte[] file ? file : Json.bytes(body);
           exchange.getResponseHeaders().set("Content-Type", type);
-          exchange.sendResponseHeaders(status, json.length);
-          exchange.getResponseBody().write(json);
+          exchange.sendResponseHeaders(status, bytes.length);
+          exchange.getResponseBody().write(bytes);
           exchange.close();
         });
     return this;

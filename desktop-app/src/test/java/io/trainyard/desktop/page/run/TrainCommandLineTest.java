@@ -9,6 +9,21 @@ import org.junit.jupiter.api.Test;
 
 class TrainCommandLineTest {
   @Test
+  void statesTheValuesThatTheRecipeWouldReplace() {
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            json -> {
+              json.put("model", "MLP");
+              json.withObject("/hyperparameters").put("recipe", "tabular");
+            });
+
+    assertThat(TrainCommandLine.of(run))
+        .contains("--recipe tabular", "--warmup-epochs 0", "--keep auto");
+  }
+
+  @Test
   void containsTheOptionsThatDifferFromTheDefaults() {
     RunView run =
         SampleRuns.run(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.Language;
@@ -170,7 +171,8 @@ class RunRowsTest {
         RunState.SUCCEEDED,
         run -> {
           run.putObject("trial").put("searchId", "s").put("number", number);
-          run.withObject("/result").put("testAccuracy", accuracy);
+          run.withObject("/result")
+              .putPOJO("estimate", Estimate.ofAccuracy(accuracy, 0.1, 200, 200));
         });
   }
 

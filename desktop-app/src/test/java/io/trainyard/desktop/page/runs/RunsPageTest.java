@@ -19,6 +19,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.DialogPane;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
@@ -84,7 +85,7 @@ class RunsPageTest {
               new RunScatterView(
                   context, new RunSettings(context.texts(), () -> DatasetNames.NONE));
           ComboBox<?> measure = (ComboBox<?>) view.lookup(".combo-box");
-          assertThat(measure.getValue()).isEqualTo("Test accuracy");
+          assertThat(measure.getValue()).isEqualTo("Expected accuracy");
           measure.getSelectionModel().select(1);
 
           view.show(
@@ -190,9 +191,11 @@ class RunsPageTest {
   }
 
   @Test
-  void sortsTheBestAccuracyFirst() throws Exception {
+  void sortsTheBestEstimateFirst() throws Exception {
     onWindow(
         () -> {
+          cluster.setRuns(
+              SampleRuns.estimated("a", 0.912, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
           TableColumn<RunRow, ?> accuracy =
               table().getColumns().stream()
                   .filter(column -> column.getId().equals("accuracy"))
@@ -202,6 +205,11 @@ class RunsPageTest {
           table().getSortOrder().setAll(List.of(accuracy));
 
           assertThat(accuracy.getSortType()).isEqualTo(TableColumn.SortType.DESCENDING);
+          assertThat(table().getItems()).containsExactly(row("a"), row("b"));
+          stage.getScene().getRoot().layout();
+          assertThat(line("a").lookupAll(".table-cell"))
+              .extracting(cell -> ((Labeled) cell).getText())
+              .contains("91 %");
         });
   }
 

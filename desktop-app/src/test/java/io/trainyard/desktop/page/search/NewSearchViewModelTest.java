@@ -175,6 +175,16 @@ class NewSearchViewModelTest {
   }
 
   @Test
+  void searchesWithTheRecommendedRecipeUnlessItVariesTheRecipe() {
+    form.use(SampleOptions.table());
+    assertThat(form.request().common().additional()).isEqualTo(Map.of("recipe", "tabular"));
+
+    form.varied().get(1).hyperparameter().set(HyperparameterCatalog.RECIPE);
+    assertThat(form.request().common().additional()).isEmpty();
+    assertThat(form.isValid()).isTrue();
+  }
+
+  @Test
   void searchesWithTheRecommendedEncoderUnlessItVariesTheEncoder() {
     form.use(SampleOptions.texts());
     assertThat(form.request().common().additional()).isEqualTo(Map.of("encoder", "minilm"));

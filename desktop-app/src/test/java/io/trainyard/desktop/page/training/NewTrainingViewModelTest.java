@@ -176,6 +176,20 @@ class NewTrainingViewModelTest {
   }
 
   @Test
+  void leavesTheRecipeForTablesToTheMasterUntilItsFoldsAreChanged() {
+    form.useDefaults(SampleOptions.table(), 120);
+    form.choose(ModelOption.of(ModelType.MLP));
+    assertThat(form.leavesModelOpen()).isTrue();
+
+    form.additional().typed(HyperparameterCatalog.FOLDS, form.model().get()).set("3");
+
+    assertThat(form.choice()).isEmpty();
+    assertThat(form.request("x").additional())
+        .containsEntry("recipe", "tabular")
+        .containsEntry("folds", 3L);
+  }
+
+  @Test
   void namesAnEncoderThatTheUserHasChosenUntilItDoesNotFit() {
     form.useDefaults(SampleOptions.photos(), 120);
     form.additional().typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED).set("resnet18");

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Compare the results of 2 to 10 runs, and show the settings that differ.",
-      "In the table, `best` is the lowest loss or the highest accuracy. `train loss` is measured on"
+      "Compare the results of 2 to 10 runs, say whether they differ by more than noise, and show the settings that differ.",
+      "In the table, `best` is the lowest loss or error, or the highest accuracy. `train loss` is measured on"
           + " single batches."
     },
     footerHeading = "%nExamples:%n",
@@ -50,6 +50,9 @@ public final class CompareCommand extends ClusterCommand {
                 comparison.differing().stream()
                     .filter(setting -> setting.key() == Setting.Key.DATASET)
                     .flatMap(setting -> setting.values().stream()));
+    if (!json) {
+      ComparisonVerdict.of(comparison).ifPresent(text -> commandOutput.printWrapped(text, 0));
+    }
     commandOutput.printResult(
         json, comparison, new ComparisonText(comparison, datasets).lines(commandOutput.style()));
     return ExitCode.OK;

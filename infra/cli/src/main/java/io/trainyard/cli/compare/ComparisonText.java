@@ -24,6 +24,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     Table table = new Table(titles());
     row(table, "run", Outcome::runId);
     row(table, "state", outcome -> outcome.state().name());
+    row(table, "estimate", o -> o.estimate() == null ? NONE : ScoreText.withInterval(o.estimate()));
     for (Setting setting : comparison.differing()) {
       List<String> cells = new ArrayList<>(List.of(setting.word()));
       setting.values().forEach(value -> cells.add(datasets.replaceIds(value)));

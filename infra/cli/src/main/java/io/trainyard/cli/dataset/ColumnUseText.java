@@ -15,6 +15,9 @@ final class ColumnUseText {
   private ColumnUseText() {}
 
   static String of(ColumnPreview column) {
+    if (column.use() == ColumnUse.CLASS && column.lowest() != null) {
+      return "label";
+    }
     return column.hasTexts() ? TEXT : of(column.use());
   }
 

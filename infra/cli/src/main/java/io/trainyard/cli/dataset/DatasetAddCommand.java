@@ -19,10 +19,11 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Upload and store a dataset.",
-      "A dataset is a table (.csv, .tsv, .xlsx, .ods or .arff; .csv and .tsv can be compressed), a"
+      "A dataset is a table (.csv, .tsv, .xlsx, .ods, .arff, .jsonl or .parquet; .csv and .tsv can be"
+          + " compressed), a"
           + " folder or zip file of pictures, or a set of IDX files. Put the pictures of each class"
           + " in their own folder, name them by class (cat.1.jpg), or add a table such as labels.csv"
-          + " with file names and classes.",
+          + " with file names and classes or numbers.",
       "The command starts the cluster if necessary, and prints how it understood the files. With --preview, it lists all columns of a"
           + " table; --column changes how a column is used.",
       "With --preview, or if some items are faulty, the dataset is not saved yet: within an hour,"

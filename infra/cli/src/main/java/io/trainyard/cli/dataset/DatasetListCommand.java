@@ -37,7 +37,7 @@ public final class DatasetListCommand extends ClusterCommand {
           "%.12s".formatted(dataset.id()),
           DatasetText.names(dataset) + (dataset.synthetic() ? " (synthetic)" : ""),
           QuantityFormat.count(items),
-          Integer.toString(dataset.classes()),
+          dataset.numberLabel() == null ? Integer.toString(dataset.classes()) : "number",
           QuantityFormat.bytes(dataset.storedBytes()),
           Integer.toString(dataset.copies()),
           timeFormat.ago(dataset.storedAt()));

@@ -22,10 +22,22 @@ final class DatasetParsingOptions {
       names = "--label",
       paramLabel = "COLUMN",
       description =
-          "Tables: the name or the number (from 1) of the column with the classes (default:"
+          "Tables: the name or the number (from 1) of the column to predict (default:"
               + " detected by names, values and position). Pictures: the level of the"
-              + " folders that are the classes (default: 1).")
+              + " folders that are the classes (default: 1), or a column of the table"
+              + " beside them.")
   private @Nullable String label;
+
+  @Option(
+      names = "--predict",
+      paramLabel = "classes|number",
+      description = "Whether the label is classes or a number (default: detected).")
+  private @Nullable String predict;
+
+  @Option(
+      names = "--merge-classes",
+      description = "Make one class of names that differ only in letter case or a final period.")
+  private boolean mergeClasses;
 
   @Option(
       names = "--header",
@@ -80,6 +92,20 @@ final class DatasetParsingOptions {
   private @Nullable String testShare;
 
   @Option(
+      names = "--group",
+      paramLabel = "COLUMN|none",
+      description =
+          "Tables: keep rows with the same value in this column, such as a patient, in one split and one fold (default: detected).")
+  private @Nullable String group;
+
+  @Option(
+      names = "--split",
+      paramLabel = "random|time",
+      description =
+          "With time, the latest rows of a table become the test set. With random, each item is drawn alone (default: at random, with equal items and groups kept together).")
+  private @Nullable String split;
+
+  @Option(
       names = "--seed",
       paramLabel = "NUMBER",
       description = "The random seed for choosing test items (default: 0).")
@@ -101,9 +127,13 @@ final class DatasetParsingOptions {
         fields,
         "delimiter",
         delimiter == null ? null : DELIMITERS.getOrDefault(delimiter, delimiter));
+    put(fields, "predict", predict);
+    put(fields, "mergeClasses", mergeClasses ? "true" : null);
     put(fields, "resize", resize);
     put(fields, "grey", grey ? "true" : null);
     put(fields, "testShare", testShare);
+    put(fields, "group", group);
+    put(fields, "split", split);
     put(fields, "seed", seed);
     try {
       return UploadOptions.of(fields);

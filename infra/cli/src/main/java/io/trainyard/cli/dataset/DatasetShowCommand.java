@@ -7,6 +7,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -48,7 +49,14 @@ public final class DatasetShowCommand extends ClusterCommand {
     String shape =
         view.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
     boolean texts = !view.textColumns().isEmpty();
-    line("items", (texts ? "rows with text" : shape) + ", " + view.classes() + " classes");
+    NumberLabel number = view.numberLabel();
+    line(
+        "items",
+        (texts ? "rows with text" : shape)
+            + (number == null ? ", " + view.classes() + " classes" : ""));
+    if (number != null) {
+      line("label", DatasetText.numberLabel(view.labels().get(0), number));
+    }
     if (texts) {
       line("texts", DatasetText.learnedAsText(view.textColumns()));
     }

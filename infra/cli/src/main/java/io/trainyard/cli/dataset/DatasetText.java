@@ -3,6 +3,7 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoreAnswer;
 import java.util.List;
 
@@ -48,5 +49,15 @@ public final class DatasetText {
 
   static String copies(int copies) {
     return copies == 1 ? "one copy" : copies + " copies";
+  }
+
+  /** Such as {@code price, a number from 60,000 to 420,000, median 240,000}. */
+  static String numberLabel(String column, NumberLabel label) {
+    return "%s, a number from %s to %s, median %s"
+        .formatted(
+            column,
+            QuantityFormat.amount(label.levels().lowest()),
+            QuantityFormat.amount(label.levels().highest()),
+            QuantityFormat.amount(label.median()));
   }
 }

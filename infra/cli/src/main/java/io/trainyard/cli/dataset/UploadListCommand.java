@@ -36,7 +36,9 @@ public final class UploadListCommand extends ClusterCommand {
           upload.id(),
           upload.name(),
           QuantityFormat.count(upload.preview().items()),
-          Integer.toString(upload.preview().balance().size()),
+          upload.preview().numberLabel() == null
+              ? Integer.toString(upload.preview().balance().size())
+              : "number",
           QuantityFormat.count(upload.preview().faults()),
           timeFormat.ago(upload.stagedAt()));
     }

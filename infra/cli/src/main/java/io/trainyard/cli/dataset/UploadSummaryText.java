@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,12 @@ final class UploadSummaryText {
   static List<String> of(UploadPreview preview) {
     UploadSummaryText text = new UploadSummaryText(preview);
     text.add("items", text.items());
-    text.add("classes", text.classes());
+    NumberLabel number = preview.numberLabel();
+    if (number == null) {
+      text.add("classes", text.classes());
+    } else {
+      text.add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
+    }
     text.columns();
     preview.warnings().forEach(warning -> text.add("warning", warning));
     return text.lines;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "model",
     mixinStandardHelpOptions = true,
-    description = "List, label, download, export and remove trained models.")
+    description = "List, label, download, export and remove trained models, and set thresholds.")
 public final class ModelCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {
     return new CommandLine(new ModelCommand())
@@ -18,6 +18,7 @@ public final class ModelCommand extends CommandGroup {
         .addSubcommand(new ModelExportCommand(context))
         .addSubcommand(new ModelLabelCommand(context))
         .addSubcommand(new ModelUnlabelCommand(context))
+        .addSubcommand(new ModelThresholdCommand(context))
         .addSubcommand(new ModelRemoveCommand(context));
   }
 }

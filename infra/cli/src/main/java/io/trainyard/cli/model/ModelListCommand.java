@@ -11,6 +11,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.score.Estimate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
@@ -45,11 +46,12 @@ public final class ModelListCommand extends ClusterCommand {
         new Table("ID", "MODEL", "~DATASET", ">" + score, ">SIZE", "~RUN", "~LABELS", "CREATED");
     for (ModelView model : models.models()) {
       String name = model.runName();
+      Estimate estimate = model.estimate();
       table.row(
           "%.12s".formatted(model.id()),
           ModelTypeText.of(model.model(), model.hyperparameters()),
           datasets.of(model.dataset(), model.datasetId()),
-          ScoreText.value(model.testScore()),
+          estimate == null ? ScoreText.value(model.testScore()) : ScoreText.rounded(estimate),
           QuantityFormat.bytes(model.bytes()),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),

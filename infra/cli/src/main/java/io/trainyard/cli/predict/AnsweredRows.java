@@ -4,8 +4,11 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,51 +24,72 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first rows of a table with predictions, as many as fit on a screen.
  *
- * @param columns all columns; the last two are the prediction and its probability
+ * @param columns all columns; the last ones are the answer, and then those of {@link Remarks}
  * @param total how many rows the table has
+ * @param unanswered how many of them have no prediction
  */
-record AnsweredRows(List<String> columns, List<List<String>> first, long total) {
+record AnsweredRows(List<String> columns, List<List<String>> first, long total, int unanswered) {
   private static final int SHOWN_ROWS = 15;
   private static final int SHOWN_COLUMNS = 4;
   private static final int ANSWER_COLUMNS = 2;
+  private static final int REMARK_COLUMNS = 2;
 
   static AnsweredRows read(Path csv) throws IOException {
     try (BufferedReader file = Files.newBufferedReader(csv)) {
-      List<String> columns = Csv.read(file).orElse(List.of("", ""));
+      List<String> columns = plain(Csv.read(file).orElse(List.of("", "", "", "")));
       List<List<String>> first = new ArrayList<>();
       long total = 0;
+      int unanswered = 0;
       for (var row = Csv.read(file); row.isPresent(); row = Csv.read(file)) {
         total++;
+        unanswered += isUnanswered(row.get()) ? 1 : 0;
         if (first.size() < SHOWN_ROWS) {
-          first.add(row.get());
+          first.add(plain(row.get()));
         }
       }
-      return new AnsweredRows(columns, first, total);
+      return new AnsweredRows(columns, first, total, unanswered);
     }
+  }
+
+  private static boolean isUnanswered(List<String> row) {
+    return row.get(row.size() - REMARK_COLUMNS - 1).isEmpty();
+  }
+
+  /** A line for each of the first rows that is unfamiliar or has no prediction. */
+  List<String> remarks() {
+    int mark = columns.size() - REMARK_COLUMNS;
+    return IntStream.range(0, first.size())
+        .filter(
+            i -> isUnanswered(first.get(i)) || first.get(i).get(mark).equals(Remarks.cell(true)))
+        .mapToObj(i -> "Row " + (i + 1) + ": " + first.get(i).get(mark + 1))
+        .toList();
   }
 
   /** A table with the columns that show a person which row is which. */
   Table toTable(@Nullable Preparation preparation) {
-    List<Integer> shown = shownColumns(preparation);
+    boolean number = NumberLabel.of(preparation) != null;
+    int end = columns.size() - REMARK_COLUMNS;
+    int own = end - (number ? PredictedNumber.COLUMNS.size() : ANSWER_COLUMNS);
+    List<Integer> shown = shownColumns(preparation, columns.subList(0, own));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
     shown.forEach(column -> titles.add("~" + columns.get(column)));
-    titles.addAll(List.of("~PREDICTION", ">PROBABILITY"));
+    titles.addAll(
+        number ? List.of(">PREDICTION", ">LOW", ">HIGH") : List.of("~PREDICTION", ">PROBABILITY"));
     Table table = new Table(titles.toArray(String[]::new));
     for (int i = 0; i < first.size(); i++) {
       List<String> row = first.get(i);
       List<String> cells = new ArrayList<>(List.of(Integer.toString(i + 1)));
-      shown.forEach(column -> cells.add(shown(row.get(column))));
-      cells.add(row.get(columns.size() - ANSWER_COLUMNS));
-      cells.add(percent(row.get(columns.size() - 1)));
+      shown.forEach(column -> cells.add(row.get(column).replace('\n', ' ')));
+      cells.addAll(
+          number ? row.subList(own, end) : List.of(row.get(own), percent(row.get(own + 1))));
       table.row(cells.toArray(String[]::new));
     }
     return table;
   }
 
-  /** A cell on one line, and without the apostrophe that only spreadsheets need. */
-  private static String shown(String cell) {
-    String rest = cell.isEmpty() ? cell : cell.substring(1);
-    return (Csv.asText(rest).equals(cell) ? rest : cell).replace('\n', ' ');
+  /** The cells without the apostrophes that only spreadsheets need. */
+  private static List<String> plain(List<String> cells) {
+    return cells.stream().map(Csv::withoutApostrophe).toList();
   }
 
   private static String percent(String probability) {
@@ -76,8 +100,7 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total) 
    * The class, if the table has it, then columns that the model does not use, such as names and
    * ids, then others; in the order of the table.
    */
-  private List<Integer> shownColumns(@Nullable Preparation preparation) {
-    List<String> original = columns.subList(0, columns.size() - ANSWER_COLUMNS);
+  private List<Integer> shownColumns(@Nullable Preparation preparation, List<String> original) {
     Set<String> wanted = new LinkedHashSet<>();
     if (preparation instanceof TablePreparation table) {
       if (table.classColumn() != null) {

@@ -8,6 +8,7 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
+import io.trainyard.client.ModelsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.TrainyardException;
@@ -25,15 +26,15 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard predict}: classifies files with a model. */
+/** {@code trainyard predict}: asks a model about files. */
 @Command(
     name = "predict",
     mixinStandardHelpOptions = true,
     description = {
-      "Classify pictures, texts or the rows of a table with a model.",
+      "Predict the class or number of pictures, texts or the rows of a table with a model.",
       "A file is a picture, a table like those for `trainyard dataset add`, or a .json file with"
           + " one item: the cells of a row ({\"width\": 1.4}) or a list of all values. For a"
-          + " folder, all pictures in it are classified.",
+          + " folder, each picture in it gets an answer.",
       "A table is read with the same settings as the training table. Missing columns are filled"
           + " like missing values in training.",
       "For a model of texts, a .txt file is one text, a folder stands for its .txt files, and a .csv"
@@ -66,14 +67,14 @@ public final class PredictCommand extends JsonLinesCommand {
       index = "1..*",
       arity = "0..*",
       paramLabel = "FILE|FOLDER",
-      description = "The files to classify.")
+      description = "The files with the items.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--text",
       paramLabel = "TEXT",
       description =
-          "A text to classify, for a model with one column of texts. You can repeat this option.")
+          "A text to ask about, for a model with one column of texts. You can repeat this option.")
   private List<String> texts = new ArrayList<>();
 
   @Option(
@@ -81,11 +82,17 @@ public final class PredictCommand extends JsonLinesCommand {
       paramLabel = "FILE",
       description =
           "Write a CSV file: all columns of the table, or the names of the pictures, with the"
-              + " prediction and its probability.")
+              + " prediction, its probability, and whether the item is unlike the training data.")
   private @Nullable Path output;
 
   @Option(names = "--force", description = "Replace the output file if it exists.")
   private boolean force;
+
+  @Option(
+      names = "--strict",
+      description =
+          "Refuse each row with a cell that is missing or cannot be read, instead of filling it.")
+  private boolean strict;
 
   @Option(
       names = "--top",
@@ -143,8 +150,9 @@ public final class PredictCommand extends JsonLinesCommand {
     TrainyardClient client = context.client();
     String run = ModelLookup.runId(client, model);
     PredictionView view = view();
-    ItemClassifier items = new ItemClassifier(client.models(), run, top, invert, fit, view);
-    TableClassifier tables = new TableClassifier(client.models(), run, context.terminal(), json);
+    ModelsClient models = strict ? client.models().strict() : client.models();
+    ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
+    TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
     if (!texts.isEmpty()) {
       String column = textColumn(client.models().inputs(run));
       texts.forEach(text -> items.addText(column, text));
@@ -182,7 +190,7 @@ public final class PredictCommand extends JsonLinesCommand {
 
   private void checkOptions() {
     if (files.isEmpty() && texts.isEmpty()) {
-      throw new UsageException("Give a FILE|FOLDER to classify, or --text.");
+      throw new UsageException("Give a FILE|FOLDER with the items, or --text.");
     }
 
     if (top < 1) {
@@ -201,8 +209,7 @@ public final class PredictCommand extends JsonLinesCommand {
       return Optional.empty();
     }
     if (!table.hasOnlyOneText() && files.stream().anyMatch(Files::isDirectory)) {
-      throw new UsageException(
-          "This model classifies the rows of a table: give a table, not a folder.");
+      throw new UsageException("This model takes the rows of a table: give a table, not a folder.");
     }
     return table.hasOnlyOneText() ? Optional.of(new TextFiles(table)) : Optional.empty();
   }

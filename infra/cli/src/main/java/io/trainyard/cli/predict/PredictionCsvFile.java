@@ -5,20 +5,25 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.model.Remarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Saves a line per file as CSV; a file that could not be classified has no prediction. */
 final class PredictionCsvFile implements PredictionView {
   private final Path target;
   private final TerminalOutput commandOutput;
-  private final StringBuilder lines =
-      new StringBuilder(Csv.line(List.of("file", "prediction", "probability")));
+  private final List<List<String>> rows = new ArrayList<>();
+  private List<String> answers = List.of("prediction", "probability");
   private final FailedFiles failed = new FailedFiles();
-  private int count;
 
   PredictionCsvFile(Path target, TerminalOutput commandOutput) {
     this.target = target;
@@ -27,45 +32,77 @@ final class PredictionCsvFile implements PredictionView {
 
   @Override
   public void show(Path file, Prediction prediction) {
-    ClassProbability best = prediction.classes().get(0);
-    add(file.toString(), best.label(), best.shortText());
+    add(file.toString(), marked(prediction));
   }
 
   @Override
   public void showText(String text, Prediction prediction) {
-    ClassProbability best = prediction.classes().get(0);
-    add(Csv.asText(text), best.label(), best.shortText());
+    add(text, marked(prediction));
   }
 
   @Override
   public void failed(Path file, String sentence) {
     failed.add(file, sentence);
-    add(file.toString(), "", "");
+    add(file.toString(), List.of());
   }
 
-  private void add(String item, String label, String probability) {
-    lines.append(Csv.line(List.of(item, label, probability)));
-    count++;
+  private List<String> marked(Prediction prediction) {
+    return endingWith(cells(prediction), Remarks.cell(prediction.unfamiliar()));
+  }
+
+  private static List<String> endingWith(List<String> cells, String last) {
+    return Stream.concat(cells.stream(), Stream.of(last)).toList();
+  }
+
+  private List<String> cells(Prediction prediction) {
+    PredictedNumber number = prediction.number();
+    if (number != null) {
+      answers = PredictedNumber.COLUMNS;
+      return number.cells();
+    }
+    ClassProbability best = prediction.classes().get(0);
+    return List.of(best.label(), best.shortText());
+  }
+
+  private void add(String item, List<String> cells) {
+    rows.add(row(item, cells));
+  }
+
+  private static List<String> row(String first, List<String> others) {
+    return Stream.concat(Stream.of(first), others.stream()).toList();
+  }
+
+  /** A file that has failed gets empty cells. */
+  private String line(List<String> row) {
+    return Csv.lineWithoutFormulas(
+        row.size() > 1 ? row : row(row.get(0), Collections.nCopies(answers.size() + 1, "")));
   }
 
   @Override
   public void close() {
-    if (count == 0) {
+    if (rows.isEmpty()) {
       return;
     }
     try {
-      Files.writeString(target, lines);
+      Files.writeString(
+          target,
+          rows.stream()
+              .map(this::line)
+              .collect(
+                  Collectors.joining(
+                      "", line(row("file", endingWith(answers, Remarks.UNFAMILIAR))), "")));
     } catch (IOException e) {
       throw new UsageException("\"" + target + "\" cannot be written: " + e.getMessage() + ".", e);
     }
     failed.print(commandOutput);
-    commandOutput.print("%s classified. The answers are in %s.".formatted(classified(), target));
+    commandOutput.print("%s answered. The answers are in %s.".formatted(answeredFiles(), target));
   }
 
-  private String classified() {
-    int answers = count - failed.count();
+  private String answeredFiles() {
+    int count = rows.size();
+    int answered = count - failed.count();
     String all = QuantityFormat.count(count, "file");
-    return (answers == count ? all : QuantityFormat.count(answers) + " of " + all)
-        + (answers == 1 ? " was" : " were");
+    return (answered == count ? all : QuantityFormat.count(answered) + " of " + all)
+        + (answered == 1 ? " was" : " were");
   }
 }

@@ -19,7 +19,7 @@ record PredictionJsonLines(TerminalOutput commandOutput, int top) implements Pre
   @Override
   public void showText(String text, Prediction prediction) {
     commandOutput.printJson(
-        new TreeMap<>(Map.of("text", text, "prediction", shortened(prediction))));
+        new TreeMap<>(Map.of("text", text, "prediction", prediction.withTop(top))));
   }
 
   /**
@@ -33,24 +33,8 @@ record PredictionJsonLines(TerminalOutput commandOutput, int top) implements Pre
     if (row != null) {
       object.put("row", row);
     }
-    object.put("prediction", shortened(prediction));
+    object.put("prediction", prediction.withTop(top));
     commandOutput.printJson(object);
-  }
-
-  private Prediction shortened(Prediction all) {
-    return new Prediction(
-        all.runId(),
-        all.runName(),
-        all.model(),
-        all.stage(),
-        all.blobId(),
-        all.epoch(),
-        all.iteration(),
-        all.classes().subList(0, Math.min(top, all.classes().size())),
-        all.picture(),
-        all.milliseconds(),
-        all.loaded(),
-        all.notes());
   }
 
   @Override

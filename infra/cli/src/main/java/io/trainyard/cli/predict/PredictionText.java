@@ -3,6 +3,7 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -36,17 +37,22 @@ final class PredictionText implements PredictionView {
       commandOutput.print(commandOutput.style().dim(model));
       lastModel = model;
     }
-    commandOutput.print(name + "  " + classes(prediction));
-    if (prediction.notes() != null) {
-      prediction.notes().forEach(note -> commandOutput.print("  " + Words.safe(note)));
-    }
+    commandOutput.print(name + "  " + answer(prediction));
+    prediction.remarks().forEach(remark -> commandOutput.print("  " + Words.safe(remark)));
   }
 
-  private String classes(Prediction prediction) {
-    return prediction.classes().stream()
-            .limit(top)
-            .map(one -> Words.safe(one.label()) + " " + QuantityFormat.percent(one.probability()))
-            .collect(Collectors.joining(", "))
+  private String answer(Prediction prediction) {
+    PredictedNumber number = prediction.number();
+    String answer =
+        number != null
+            ? "%s (%s to %s)".formatted(number.cells().toArray())
+            : prediction.classes().stream()
+                .limit(top)
+                .map(
+                    one ->
+                        Words.safe(one.label()) + " " + QuantityFormat.percent(one.probability()))
+                .collect(Collectors.joining(", "));
+    return answer
         + commandOutput
             .style()
             .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds()));

@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks a model about the rows of tables, and shows or saves its answers. */
 record TableClassifier(
-    ModelsClient models, String run, TerminalOutput commandOutput, boolean json) {
+    ModelsClient models, String run, TerminalOutput commandOutput, boolean json, boolean strict) {
 
   /**
    * Classifies the rows of a table.
    *
    * @param top how many classes to print for each row as JSON
    * @param output the CSV file to write; null to print
-   * @return how many rows have an error of their own, as far as it is known
+   * @return how many rows have an error of their own; only counted for JSON and in strict mode
    */
   int classify(Path table, int top, @Nullable Path output) {
     if (output != null) {
       save(table, output);
-      return 0;
+      return strict ? read(output).unanswered() : 0;
     }
     return json ? printJson(table, top) : printTable(table);
   }
@@ -55,14 +55,15 @@ record TableClassifier(
       try {
         PredictionList summary = download(table, answers);
         commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
-        AnsweredRows rows = AnsweredRows.read(answers);
+        AnsweredRows rows = read(answers);
         commandOutput
             .fit(rows.toTable(models.inputs(run).preparation()))
             .lines(commandOutput.style())
             .forEach(commandOutput::print);
         rows.more().ifPresent(commandOutput::print);
+        rows.remarks().forEach(remark -> commandOutput.print(Words.safe(remark)));
         summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
-        return 0;
+        return strict ? rows.unanswered() : 0;
       } finally {
         Files.deleteIfExists(answers);
       }
@@ -72,10 +73,18 @@ record TableClassifier(
     }
   }
 
+  private static AnsweredRows read(Path answers) {
+    try {
+      return AnsweredRows.read(answers);
+    } catch (IOException e) {
+      throw new LocalClusterException("The answers cannot be read: " + e.getMessage() + ".", e);
+    }
+  }
+
   private PredictionList download(Path table, Path target) {
     TransferProgressLine line = progress();
     try {
-      return models.predictTable(run, table, target, line);
+      return models.withRemarks().predictTable(run, table, target, line);
     } finally {
       line.clear();
     }
@@ -114,6 +123,6 @@ record TableClassifier(
 
   private TransferProgressLine progress() {
     return new TransferProgressLine(
-        commandOutput, !json, "Uploading", "The master classifies the rows ...");
+        commandOutput, !json, "Uploading", "The master answers the rows ...");
   }
 }

@@ -1,12 +1,12 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.client.compare.EarlyStopping;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Says whether a run stopped early, and which epoch's network it kept. */
 public final class LearnedEpochsText {
@@ -18,7 +18,7 @@ public final class LearnedEpochsText {
    */
   public static Optional<String> of(RunView run) {
     String text =
-        Stream.of(stop(run), kept(run.result()))
+        Stream.of(stop(run), kept(run))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(" and "));
     return Optional.of(text).filter(words -> !words.isEmpty());
@@ -31,9 +31,12 @@ public final class LearnedEpochsText {
                 "stopped early after epoch " + epoch + " of " + EarlyStopping.plannedEpochs(run));
   }
 
-  private static Optional<String> kept(@Nullable RunResult result) {
-    return Optional.ofNullable(result)
-        .map(RunResult::bestEpoch)
-        .map(epoch -> "kept the network of epoch " + epoch);
+  private static Optional<String> kept(RunView run) {
+    boolean folds = run.hyperparameters().get(HyperparameterCatalog.FOLDS, run.model()) > 1;
+    String words =
+        folds
+            ? "kept the best network of each fold, on average that of epoch "
+            : "kept the network of epoch ";
+    return Optional.ofNullable(run.result()).map(RunResult::bestEpoch).map(epoch -> words + epoch);
   }
 }

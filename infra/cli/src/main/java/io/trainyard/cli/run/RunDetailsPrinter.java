@@ -175,13 +175,13 @@ final class RunDetailsPrinter {
                 QuantityFormat.count(progress.totalIterations()),
                 speed == null ? "" : ", " + QuantityFormat.rate(speed)));
     RunWorkers workers = progress.workers();
-    workers(workers == null ? null : RunWorkersText.of(workers));
+    workers(workers == null ? null : RunWorkersText.of(workers, run.hyperparameters().folds()));
   }
 
   private void result(RunResult result) {
     Score validation = result.validationScore();
     RunResultText text = new RunResultText(result);
-    line("result", text.score());
+    line("test", text.test());
     if (validation != null) {
       line("validation", ScoreText.value(validation) + " after the " + modelEpoch(result));
     }
@@ -190,11 +190,7 @@ final class RunDetailsPrinter {
     List<WorkerCountChange> workers = result.workers();
     workers(workers == null ? null : RunWorkersText.of(workers));
     line("model id", result.modelId());
-    line("size", text.size());
-    commandOutput.print("");
-    new ClassAccuracyText(commandOutput.style(), classNames)
-        .lines(result)
-        .forEach(line -> commandOutput.printWrapped(line, 0));
+    line("size", text.size(run.hyperparameters().folds()));
     confusion(result.confusion());
   }
 

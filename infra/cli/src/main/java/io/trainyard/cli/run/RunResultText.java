@@ -4,16 +4,22 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.NumberErrors;
+import java.util.List;
 
 /** Formats the result of a run for people. */
 public record RunResultText(RunResult result) {
-  public String score() {
+  /** The exact score on the test split, which programs get from JSON. */
+  String test() {
+    NumberErrors errors = result.testErrors();
     long items =
-        result.confusion().stream().flatMap(java.util.List::stream).mapToLong(i -> i).sum();
-    return "test %s on %s test items, loss %s"
+        errors == null
+            ? result.confusion().stream().flatMap(List::stream).mapToLong(i -> i).sum()
+            : errors.items();
+    return "%s on %s, loss %s"
         .formatted(
             ScoreText.named(result.testScore()),
-            QuantityFormat.count(items),
+            QuantityFormat.count(items, "item"),
             QuantityFormat.loss(result.testLoss()));
   }
 
@@ -31,8 +37,9 @@ public record RunResultText(RunResult result) {
             QuantityFormat.rate(result.imagesPerSecond()));
   }
 
-  public String size() {
-    return QuantityFormat.count(result.parameters())
+  public String size(int folds) {
+    return (folds == 1 ? "" : folds + " networks of ")
+        + QuantityFormat.count(result.parameters())
         + " parameters, "
         + QuantityFormat.bytes(result.modelBytes());
   }

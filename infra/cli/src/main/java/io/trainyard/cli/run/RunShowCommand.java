@@ -2,8 +2,14 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.ClassFigures;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -14,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "show",
     mixinStandardHelpOptions = true,
     description = {
-      "Show the settings, attempts and result of a run, with the accuracy of each class.",
+      "Show how good the model of a run is and what to do next, with its settings and attempts.",
       "An attempt is one execution by one worker. If the worker fails, the run gets another one."
     },
     footerHeading = "%nExamples:%n",
@@ -36,9 +42,37 @@ public final class RunShowCommand extends ClusterCommand {
       context.terminal().printJson(view);
     } else {
       String dataset = DatasetNames.load(client.datasets(), Stream.of(view.dataset())).of(view);
-      new RunDetailsPrinter(view, context, dataset, ClassAccuracyText.namesOf(view, client))
-          .print();
+      List<String> classNames = List.of();
+      RunResult result = view.result();
+      if (result != null) {
+        AssessmentPrinter verdict = AssessmentPrinter.of(context, view, result);
+        verdict.print();
+        classNames = verdict.assessment().classes().stream().map(ClassFigures::name).toList();
+        if (classNames.size() == 2) {
+          printThreshold(view.runId(), classNames.get(1));
+        }
+      }
+      new RunDetailsPrinter(view, context, dataset, classNames).print();
     }
     return ExitCode.OK;
+  }
+
+  private void printThreshold(String runId, String second) {
+    Double threshold;
+    try {
+      threshold = context.client().models().find(runId).threshold();
+    } catch (TrainyardException e) {
+      // The model was removed with its threshold, or the cluster does not answer any more.
+      return;
+    }
+    if (threshold != null) {
+      context
+          .terminal()
+          .printWrapped(
+              "The model answers \"%s\" from its stored threshold of %s on; the figures are those without it."
+                  .formatted(Words.safe(second), QuantityFormat.number(threshold)),
+              0);
+      context.terminal().print("");
+    }
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import java.time.Instant;
@@ -119,7 +120,10 @@ final class RunTable {
   private static String progress(RunView run) {
     RunResult result = run.result();
     if (result != null) {
-      return ScoreText.withUnit(result.testScore());
+      Estimate estimate = result.estimate();
+      return estimate == null
+          ? ScoreText.withUnit(result.testScore())
+          : ScoreText.rounded(estimate) + " " + estimate.score().metric().word();
     }
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {

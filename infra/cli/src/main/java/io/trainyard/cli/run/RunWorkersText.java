@@ -41,17 +41,18 @@ public final class RunWorkersText {
     return speeds + ", " + Math.round(100 * workers.exchangeShare()) + " % exchanging";
   }
 
-  public static String of(RunWorkers workers) {
+  public static String of(RunWorkers workers, int folds) {
     String speeds =
         workers.speeds().stream()
             .map(speed -> speed.worker() + " " + QuantityFormat.rate(speed.imagesPerSecond()))
             .collect(Collectors.joining(", "));
     int missing = workers.count() - workers.speeds().size();
-    return "%d (%s%s); %s of the time goes into exchanging weights"
+    return "%d (%s%s); %s of the time goes into exchanging %s"
         .formatted(
             workers.count(),
             speeds,
             missing > 0 ? ", " + missing + " missing" : "",
-            QuantityFormat.percent(workers.exchangeShare()));
+            QuantityFormat.percent(workers.exchangeShare()),
+            folds == 1 ? "weights" : "the networks of the " + folds + " folds");
   }
 }

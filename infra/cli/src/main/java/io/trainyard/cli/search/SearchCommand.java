@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "       trainyard search COMMAND"
     },
     description = {
-      "Search for the hyperparameters with the best validation accuracy.",
+      "Search for the hyperparameters with the best validation score.",
       "A search submits runs with different hyperparameters. These trials use all free workers. Other"
           + " runs go first. Ctrl+C ends this display only; the search continues.",
       "At the end, the best model gets the label best-NAME if the search has a name.",

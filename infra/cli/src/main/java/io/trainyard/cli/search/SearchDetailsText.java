@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 
 /** Describes the plan and the outcome of a search. */
 final class SearchDetailsText {
+  private static final int MOST_NAMED = 6;
+
   private SearchDetailsText() {}
 
   /** Such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
@@ -40,9 +42,15 @@ final class SearchDetailsText {
         .findFirst();
   }
 
-  /** The label of the best model, and the command that repeats the best trial. */
+  /** The trials that are as good as the best one, its label, and the command that repeats it. */
   static List<String> outcome(SearchView search) {
     List<String> lines = new ArrayList<>();
+    List<String> close = search.withinNoise().stream().map(String::valueOf).toList();
+    if (!close.isEmpty()) {
+      lines.add(
+          "Within the noise of the best trial: %s %s."
+              .formatted(close.size() == 1 ? "trial" : "trials", Words.some(close, MOST_NAMED)));
+    }
     if (search.label() != null) {
       lines.add("The best model has the label " + Words.safe(search.label()) + ".");
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     mixinStandardHelpOptions = true,
-    description = "Show a search and its trials, with the highest validation accuracy first.",
+    description = "Show a search and its trials, with the best validation score first.",
     footerHeading = "%nExamples:%n",
     footer = {"  trainyard search show last", "  trainyard search show flowers --json"})
 public final class SearchShowCommand extends ClusterCommand {

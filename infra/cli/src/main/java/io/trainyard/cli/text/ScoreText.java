@@ -1,7 +1,10 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,9 +19,11 @@ public final class ScoreText {
     if (score == null) {
       return "-";
     }
-    return score.metric().isShare()
-        ? QuantityFormat.percent(score.value())
-        : QuantityFormat.loss(score.value());
+    return switch (score.metric()) {
+      case ACCURACY -> QuantityFormat.percent(score.value());
+      case LOSS -> QuantityFormat.loss(score.value());
+      case ERROR -> QuantityFormat.amount(score.value());
+    };
   }
 
   /** {@code accuracy 98.71 %}. */
@@ -29,6 +34,23 @@ public final class ScoreText {
   /** {@code 98.71 % accuracy}. */
   public static String withUnit(Score score) {
     return value(score) + " " + score.metric().word();
+  }
+
+  /** {@code 91 %} or {@code 12,400}: no more digits than the estimate supports. */
+  public static String rounded(Estimate estimate) {
+    RoundedEstimate rounded = estimate.rounded();
+    return figure(rounded.value()) + (rounded.metric().isShare() ? " %" : "");
+  }
+
+  /** {@code 91 % (86 to 95)}. */
+  public static String withInterval(Estimate estimate) {
+    RoundedEstimate rounded = estimate.rounded();
+    return "%s (%s to %s)"
+        .formatted(rounded(estimate), figure(rounded.low()), figure(rounded.high()));
+  }
+
+  private static String figure(BigDecimal figure) {
+    return RoundedEstimate.text(figure, Locale.US);
   }
 
   /** The title of a column with scores of these metrics. */

@@ -44,7 +44,7 @@ public final class ContinueCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "last|best",
       description =
-          "The network to start from: last, or best for the epoch with the best validation accuracy"
+          "The network to start from: last, or best for the epoch with the best validation score"
               + " (default: last).")
   private @Nullable String from;
 

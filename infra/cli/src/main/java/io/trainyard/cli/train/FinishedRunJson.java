@@ -8,6 +8,8 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Score;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param epochs trained epochs, or the requested epochs if the run did not succeed
  * @param attempts number of attempts
  * @param error the reason why the run did not succeed; omitted if it succeeded
+ * @param testErrors takes the place of {@code testAccuracy} if the label is a number
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
   "epochs",
   "attempts",
   "testAccuracy",
+  "testErrors",
   "imagesPerSecond",
   "modelId",
   "error"
@@ -44,10 +48,12 @@ record FinishedRunJson(
     @Nullable Double testAccuracy,
     @Nullable Double imagesPerSecond,
     @Nullable String modelId,
-    @Nullable RunError error) {
+    @Nullable RunError error,
+    @Nullable NumberErrors testErrors) {
 
   static FinishedRunJson of(RunView run) {
     RunResult result = run.result();
+    NumberErrors errors = result == null ? null : result.testErrors();
     boolean succeeded = run.state() == RunState.SUCCEEDED && result != null;
     return new FinishedRunJson(
         "finished",
@@ -57,10 +63,11 @@ record FinishedRunJson(
         Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null),
         result == null ? run.hyperparameters().epochs() : result.epochs(),
         run.attempt(),
-        result == null ? null : result.testAccuracy(),
+        Score.accuracyOf(run.testScore()),
         result == null ? null : result.imagesPerSecond(),
         result == null ? null : result.modelId(),
-        succeeded ? null : errorOf(run));
+        succeeded ? null : errorOf(run),
+        errors == null ? null : errors.withoutPoints());
   }
 
   private static RunError errorOf(RunView run) {

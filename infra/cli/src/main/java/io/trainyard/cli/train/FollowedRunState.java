@@ -41,7 +41,8 @@ record FollowedRunState(
   /** The state before the first event; the live stream replays all events of the run. */
   static FollowedRunState of(RunView run) {
     return new FollowedRunState(
-        run.hyperparameters().batchSize(),
+        // Each fold learns a batch in each iteration.
+        run.hyperparameters().batchSize() * run.hyperparameters().folds(),
         RunState.QUEUED,
         run.state() == RunState.QUEUED ? run.reason() : "",
         0,

@@ -3,7 +3,7 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.Console;
 import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.run.ClassAccuracyText;
+import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
@@ -188,7 +188,7 @@ final class SubmitAndFollow {
     TrainResultPrinter summary =
         new TrainResultPrinter(
             commandOutput,
-            run -> ClassAccuracyText.namesOf(run, context.client()),
+            (run, result) -> AssessmentPrinter.of(context, run, result),
             this::clusterMemoryBytes);
     return new TrainingTextView(
         commandOutput, new TimeFormat(context.clock()), progress, summary, this::datasetName);

@@ -1,30 +1,28 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.TerminalOutput;
-import io.trainyard.cli.run.ClassAccuracyText;
+import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearnedEpochsText;
 import io.trainyard.cli.run.RunResultText;
 import io.trainyard.cli.run.RunStateText;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.cli.text.Style;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
  * Prints the last lines of {@code trainyard train}.
  *
- * @param classNames the names of the classes of a run's dataset; empty if they are not known
+ * @param verdict loads what there is to say about the model of a run
  * @param clusterBytes current memory of the local cluster; empty if there is none
  */
 record TrainResultPrinter(
     TerminalOutput output,
-    Function<RunView, List<String>> classNames,
+    BiFunction<RunView, RunResult, AssessmentPrinter> verdict,
     Supplier<OptionalLong> clusterBytes) {
   private static final int LABEL_WIDTH = "Model: ".length();
 
@@ -40,18 +38,20 @@ record TrainResultPrinter(
   }
 
   private void result(RunView run, RunResult result) {
-    Style style = output.style();
     RunResultText text = new RunResultText(result);
-    String state = style.state(run.state());
-    sentence("Run " + run.runId() + " " + state + ": " + style.bold(text.score()));
-    new ClassAccuracyText(style, classNames.apply(run)).lines(result).forEach(this::sentence);
+    sentence("Run " + run.runId() + " " + output.style().state(run.state()) + ".");
+    verdict.apply(run, result).print();
     if (!run.hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
     }
     LearnedEpochsText.of(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
     labelled("Time:  " + text.times());
     labelled("Model: " + result.modelId());
-    labelled("       " + text.size() + "; `trainyard model download last` saves it as a file");
+    labelled(
+        "       "
+            + text.size(run.hyperparameters().folds())
+            + "; `trainyard model download last` saves it as a file");
+    labelled("More:  `trainyard report last` saves the charts and the worst mistakes");
   }
 
   private String ending(RunView run) {

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /** Prints the events of a run as lines for people. */
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
+  private static final Set<String> LOOKUPS =
+      Set.of(ReasonCode.DATASET_LOOKUP.name(), ReasonCode.WEIGHTS_LOOKUP.name());
   private static final int INDENT = 2;
   private static final int MANY_EPOCHS = 20;
 
@@ -47,6 +49,7 @@ final class TrainingTextView implements TrainingView {
   private String shownReason = "";
   private int attempt;
   private int shownWorkers;
+  private int folds = 1;
 
   TrainingTextView(
       TerminalOutput commandOutput,
@@ -68,6 +71,7 @@ final class TrainingTextView implements TrainingView {
       line(Words.safe(choice.reason()));
     }
     polled = Encoder.of(run.hyperparameters()).isPresent();
+    folds = run.hyperparameters().folds();
     Lineage parent = run.parent();
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
@@ -96,7 +100,7 @@ final class TrainingTextView implements TrainingView {
   /** Leaves out what changes within a moment, or what a progress bar shows. */
   private static String reasonOf(RunView run) {
     CodedReason reason = run.codedReason();
-    boolean lookup = reason != null && reason.code().equals(ReasonCode.WEIGHTS_LOOKUP.name());
+    boolean lookup = reason != null && LOOKUPS.contains(reason.code());
     return lookup
             || hasFreeWorker(run)
             || (run.state() == RunState.QUEUED && EncoderStep.of(run).isPresent())
@@ -199,7 +203,7 @@ final class TrainingTextView implements TrainingView {
     RunWorkers workers = now.workers();
     int count = workers == null ? 0 : workers.speeds().size();
     if (workers != null && count > 0 && count != shownWorkers) {
-      line("workers: " + RunWorkersText.of(workers));
+      line("workers: " + RunWorkersText.of(workers, folds));
     }
     shownWorkers = count;
   }

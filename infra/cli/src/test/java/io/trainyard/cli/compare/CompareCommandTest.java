@@ -9,6 +9,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import java.io.IOException;
@@ -56,6 +57,27 @@ class CompareCommandTest {
   }
 
   @Test
+  void saysWhetherADifferenceIsMoreThanNoise() throws IOException {
+    serve(estimated("r-1", 0.9), estimated("r-2", 0.92), estimated("r-3", 0.6));
+
+    assertThat(cluster.run("compare", "r-1", "r-2", "r-3")).isZero();
+    assertThat(cluster.run("compare", "r-3", "r-1")).isZero();
+
+    assertThat(cluster.lines())
+        .containsSubsequence(
+            "No run is clearly best: the difference between r-2 and r-1 is within the noise.",
+            "Run r-1 is best, by more than noise.");
+    assertThat(row("estimate")).contains("90 % (82 to 95)");
+  }
+
+  private static RunView estimated(String run, double accuracy) throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded(run)));
+    ((ObjectNode) json.get("result"))
+        .set("estimate", Json.tree(Json.bytes(Estimate.ofAccuracy(accuracy, 0.5, 100, 100))));
+    return Json.read(Json.bytes(json), RunView.class);
+  }
+
+  @Test
   void printsTheComparisonAsJson() throws Exception {
     serve(ExampleRuns.storied("r-2"), ExampleRuns.succeeded("r-1"));
 
@@ -82,6 +104,7 @@ class CompareCommandTest {
 
     assertThat(cluster.run("compare", "r-1", "r-2")).isZero();
     assertThat(requests).hasValue(1);
+    assertThat(cluster.out()).doesNotContain("noise");
   }
 
   private static RunView learned(String run, String dataset) throws IOException {

@@ -128,6 +128,17 @@ class DatasetAddCommandTest {
   }
 
   @Test
+  void sendsHowTheRowsAreSplit() throws IOException {
+    answers(good());
+
+    assertThat(cluster.run("dataset", "add", "" + table, "--group", "shop", "--split", "time"))
+        .isZero();
+
+    assertThat(bodies.get(0))
+        .contains("name=\"group\"\r\n\r\nshop\r\n", "name=\"split\"\r\n\r\ntime\r\n");
+  }
+
+  @Test
   void showsFaultsAndDoesNotPublishTheDataset() throws IOException {
     answers(faulty());
 

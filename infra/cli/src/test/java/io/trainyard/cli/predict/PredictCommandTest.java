@@ -39,6 +39,7 @@ class PredictCommandTest {
   private final CommandTestCluster cluster = new CommandTestCluster();
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
   private int rows = 2;
+  private String lastRows = "";
   private byte[] inputs =
       Json.bytes(
           new ModelInputs(
@@ -84,11 +85,12 @@ class PredictCommandTest {
   }
 
   private String table() {
-    StringBuilder csv = new StringBuilder("fare,name,sex,age,survived,prediction,probability\r\n");
+    StringBuilder csv =
+        new StringBuilder("fare,name,sex,age,survived,prediction,probability,unfamiliar,notes\r\n");
     for (int i = 1; i <= rows; i++) {
-      csv.append("7.5,\"Doe, J. " + i + "\",male,22,0,1,0.75\r\n");
+      csv.append("7.5,\"Doe, J. " + i + "\",male,22,0,1,0.75,no,\r\n");
     }
-    return csv.toString();
+    return csv + lastRows;
   }
 
   /** A prediction for each picture; a file called text has an error. For tables, one row. */
@@ -107,7 +109,16 @@ class PredictCommandTest {
   }
 
   private static ItemPrediction cat(String item) {
-    return new ItemPrediction(item, List.of(new ClassProbability(3, "cat", 0.75)), null, null);
+    Boolean unfamiliar = item.startsWith("sun") ? true : null;
+    return new ItemPrediction(
+        item,
+        List.of(new ClassProbability(3, "cat", 0.75)),
+        null,
+        null,
+        null,
+        unfamiliar,
+        null,
+        null);
   }
 
   private static PredictionList list(List<ItemPrediction> predictions) {
@@ -218,9 +229,10 @@ class PredictCommandTest {
         .isEqualTo(1);
 
     assertThat(Files.readAllLines(answers))
-        .containsExactly("file,prediction,probability", one + ",cat,0.75", text + ",,");
+        .containsExactly(
+            "file,prediction,probability,unfamiliar", one + ",cat,0.75,", text + ",,,");
     assertThat(cluster.err()).contains(text + ": It is no picture.");
-    assertThat(cluster.out()).contains("1 of 2 files was classified.");
+    assertThat(cluster.out()).contains("1 of 2 files was answered.");
     assertThat(cluster.run("predict", "last", one, "-o", answers.toString())).isEqualTo(2);
     assertThat(cluster.err()).contains("add --force");
   }
@@ -238,7 +250,7 @@ class PredictCommandTest {
 
     command.addAll(List.of("-o", folder.resolve("answers.csv").toString()));
     assertThat(cluster.run(command.toArray(String[]::new))).isEqualTo(1);
-    assertThat(cluster.out()).contains("1 of 6 files was classified.");
+    assertThat(cluster.out()).contains("1 of 6 files was answered.");
   }
 
   @Test
@@ -283,6 +295,33 @@ class PredictCommandTest {
     assertThat(Files.readString(answers)).isEqualTo(table());
     assertThat(cluster.out()).contains("Column age is missing.", "The predictions are in");
     assertThat(cluster.run("predict", "last", table, table, "-o", "both.csv")).isEqualTo(2);
+  }
+
+  @Test
+  void anUnfamiliarPictureIsMarkedInEveryForm() throws IOException {
+    String sun = file("sun.png", "1");
+    Path answers = folder.resolve("answers.csv");
+
+    assertThat(cluster.run("predict", "last", sun)).isZero();
+    assertThat(cluster.out()).contains("cat 75.00 %", "Unlike the training data");
+    assertThat(cluster.run("predict", "last", sun, "--json")).isZero();
+    assertThat(cluster.out()).contains("\"unfamiliar\":true");
+    assertThat(cluster.run("predict", "last", sun, "-o", answers.toString())).isZero();
+    assertThat(Files.readAllLines(answers)).endsWith(sun + ",cat,0.75,yes");
+  }
+
+  @Test
+  void strictModeFailsIfARowIsRefused() throws IOException {
+    String table = file("new.csv", "name,sex\nDoe,male\n");
+    assertThat(cluster.run("predict", "last", table, "--strict")).isZero();
+    lastRows = "9000,Roe,male,22,0,1,0.99,yes,Too dear.\r\n,Poe,male,22,0,,,,Refused.\r\n";
+
+    assertThat(cluster.run("predict", "last", table, "--strict")).isEqualTo(1);
+
+    assertThat(cluster.lines()).contains("Row 3: Too dear.", "Row 4: Refused.");
+    assertThat(asked).contains("predictions?remarks=true&strict=true");
+    assertThat(cluster.run("predict", "last", table, "--strict", "-o", folder + "/a.csv"))
+        .isEqualTo(1);
   }
 
   @Test

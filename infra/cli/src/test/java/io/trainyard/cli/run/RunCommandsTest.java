@@ -254,6 +254,17 @@ class RunCommandsTest {
   }
 
   @Test
+  void countsTheParametersOfEachFold() throws IOException {
+    ObjectNode run = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-2")));
+    run.withObject("/hyperparameters").put("folds", 5);
+    cluster.on("/api/v1/runs/r-2", exchange -> CommandTestCluster.json(exchange, 200, run));
+
+    assertThat(cluster.run("show", "last")).isZero();
+
+    assertThat(cluster.out()).contains("5 networks of 225,034 parameters");
+  }
+
+  @Test
   void showsEarlierNumbersOfWorkersWithTheReasonForOnlyOne() throws IOException {
     ObjectNode run = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-2")));
     run.putPOJO("workerLimit", CodedReason.of(ReasonCode.ONE_WORKER_STREAMED));

@@ -61,7 +61,8 @@ class DerivedRunCommandsTest {
             "PAUSED: is paused until somebody resumes it; to continue: `trainyard resume r-2`",
             "QUEUED: waits for a free worker (attempt 1: was killed)",
             "RUNNING: runs on worker-2 (attempt 2, from iteration 1,430)",
-            "Run r-2 SUCCEEDED: test accuracy 98.71 % on 10,000 test items, loss 0.0391");
+            "Run r-2 SUCCEEDED.",
+            "Expect about 98.7 % right (98.4 to 99.0). Always guessing gives 59 %.");
     assertThat(cluster.out()).doesNotContain("Starting the default local cluster");
   }
 

@@ -88,10 +88,10 @@ class TrainCommandTest {
             "QUEUED: Waits for a free worker (2 busy).",
             "RUNNING: Learns on worker-1.",
             "epoch 1/2: mean loss 0.2100, validation accuracy 97.12 %, 3,100 items/s, 17.5 s",
-            "Run r-1 SUCCEEDED: test accuracy 98.71 % on 10,000 test items, loss 0.0391",
-            "Test accuracy of each class:",
-            "0           4,100   97.56 %",
-            "1           5,900   99.51 %",
+            "Run r-1 SUCCEEDED.",
+            "Expect about 98.7 % right (98.4 to 99.0). Always guessing gives 59 %.",
+            "On 10,000 held-out items:",
+            "0      4,100     99.3 %  97.6 %",
             "Time:  loading 1.2 s, training 35.0 s, validating 2.1 s, testing 1.0 s, saving 0.2 s;"
                 + " 39.5 s in total, 3,140 items/s",
             "Model: " + ExampleRuns.MODEL_ID,
@@ -137,6 +137,20 @@ class TrainCommandTest {
     assertThat(cluster.run("train", "cnn")).isZero();
 
     assertThat(cluster.lines()).filteredOn(text -> text.startsWith("QUEUED")).containsExactly(line);
+  }
+
+  @Test
+  void doesNotReportALookUpOfTheDataset() throws IOException {
+    RunView waiting = ExampleRuns.waiting(RUN, "waits for dataset mnist to be found");
+    ObjectNode queued = (ObjectNode) Json.tree(Json.bytes(waiting));
+    queued.putPOJO("codedReason", CodedReason.of(ReasonCode.DATASET_LOOKUP, "mnist"));
+    withMnist();
+    withRun(queued, ExampleRuns.succeeded(RUN));
+    withEvents(SUCCESS);
+
+    assertThat(cluster.run("train", "cnn")).isZero();
+
+    assertThat(cluster.out()).contains("QUEUED").doesNotContain("to be found");
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param imagesPerSecond training speed; the latest known value while the run trains
  * @param seconds time from start to end, including pauses; null until the run has ended
  * @param stoppedAfter the epoch after which the run stopped early; null if it has not
+ * @param validationError validation error after each epoch; null unless the label is a number
+ * @param testError mean absolute error on the test split; null unless the label is a number
+ * @param estimate the score to expect on new items; null until the run has succeeded
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Outcome(
@@ -37,7 +41,40 @@ public record Outcome(
     @Nullable Double testLoss,
     @Nullable Double imagesPerSecond,
     @Nullable Double seconds,
-    @Nullable Integer stoppedAfter) {
+    @Nullable Integer stoppedAfter,
+    @Nullable Curve validationError,
+    @Nullable Double testError,
+    @Nullable Estimate estimate) {
+
+  /** The results of a run with classes. */
+  public Outcome(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      @Nullable Curve trainLoss,
+      @Nullable Curve validationLoss,
+      @Nullable Curve validationAccuracy,
+      @Nullable Double testAccuracy,
+      @Nullable Double testLoss,
+      @Nullable Double imagesPerSecond,
+      @Nullable Double seconds,
+      @Nullable Integer stoppedAfter) {
+    this(
+        runId,
+        name,
+        state,
+        trainLoss,
+        validationLoss,
+        validationAccuracy,
+        testAccuracy,
+        testLoss,
+        imagesPerSecond,
+        seconds,
+        stoppedAfter,
+        null,
+        null,
+        null);
+  }
 
   /** The results of a run that has not stopped early. */
   public Outcome(
@@ -89,18 +126,26 @@ public record Outcome(
         Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
         Curve.ofLoss(
             epochs.stream().map(Metric.Epoch::validationLoss).filter(Objects::nonNull).toList()),
-        Curve.of(
-            run.scoreMetric(),
-            epochs.stream()
-                .map(Metric.Epoch::validationScore)
-                .filter(Objects::nonNull)
-                .map(Score::value)
-                .toList()),
-        result == null ? null : result.testAccuracy(),
+        curve(ScoreMetric.ACCURACY, epochs),
+        Score.accuracyOf(run.testScore()),
         result == null ? null : result.testLoss(),
         speed(result, batches),
         seconds(run),
-        EarlyStopping.epochOf(run));
+        EarlyStopping.epochOf(run),
+        curve(ScoreMetric.ERROR, epochs),
+        Score.errorOf(run.testScore()),
+        result == null ? null : result.withEstimate().estimate());
+  }
+
+  private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {
+    return Curve.of(
+        metric,
+        epochs.stream()
+            .map(Metric.Epoch::validationScore)
+            .filter(Objects::nonNull)
+            .filter(score -> score.metric() == metric)
+            .map(Score::value)
+            .toList());
   }
 
   private static @Nullable Double speed(
@@ -118,16 +163,16 @@ public record Outcome(
   }
 
   public @Nullable Score testScore() {
-    return Score.ofAccuracy(testAccuracy);
+    return Score.of(testAccuracy, testError);
   }
 
   /** The score on the validation split after each epoch. */
   public @Nullable Curve validationScores() {
-    return validationAccuracy;
+    return validationError == null ? validationAccuracy : validationError;
   }
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    return ScoreMetric.ACCURACY;
+    return validationError == null && testError == null ? ScoreMetric.ACCURACY : ScoreMetric.ERROR;
   }
 }

@@ -28,6 +28,7 @@ import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -38,6 +39,8 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -64,7 +67,8 @@ public final class RouteBodies {
       case SEARCH_SUBMIT -> Optional.of(SearchRequest.class);
       case UPLOAD_PUBLISH -> Optional.of(PublishRequest.class);
       case UPLOAD_CHANGE -> Optional.of(UploadChange.class);
-      case MODEL_PREDICT -> Optional.of(ItemRequest.class);
+      case MODEL_THRESHOLD -> Optional.of(Threshold.class);
+      case MODEL_PREDICT, MODEL_SIMILAR -> Optional.of(ItemRequest.class);
       case MODEL_PREDICTIONS -> Optional.of(ItemsRequest.class);
       default -> Optional.empty();
     };
@@ -114,8 +118,10 @@ public final class RouteBodies {
       case UPLOADS -> Optional.of(UploadList.class);
       case UPLOAD_STAGE, UPLOAD, UPLOAD_CHANGE -> Optional.of(StagedUpload.class);
       case MODELS -> Optional.of(ModelList.class);
-      case MODEL, MODEL_LABEL, MODEL_UNLABEL -> Optional.of(ModelView.class);
+      case MODEL, MODEL_LABEL, MODEL_UNLABEL, MODEL_THRESHOLD -> Optional.of(ModelView.class);
       case MODEL_PREDICT -> Optional.of(Prediction.class);
+      case MODEL_ASSESSMENT -> Optional.of(Assessment.class);
+      case MODEL_SIMILAR -> Optional.of(SimilarPictures.class);
       case MODEL_INPUTS -> Optional.of(ModelInputs.class);
       case MODEL_PREDICTIONS -> Optional.of(PredictionList.class);
       case ENCODERS -> Optional.of(EncoderList.class);
@@ -127,6 +133,7 @@ public final class RouteBodies {
           OPENAPI,
           WORKER_EXITED,
           RUN_REMOVE,
+          RUN_REPORT,
           SEARCH_REMOVE,
           DATASET_REMOVE,
           UPLOAD_DISCARD,

@@ -5,10 +5,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Writes and reads lines of CSV files that Trainyard writes (RFC 4180). Thread-safe. */
 public final class Csv {
   private static final char QUOTE = '"';
+
+  /** A spreadsheet computes nothing for a sign alone or before a number. */
+  private static final Pattern FORMULA =
+      Pattern.compile("\\s*+(?:[=@]|[+-](?!\\p{Sc}?[\\d.,]*+(?:[eE][+-]?\\d++)? ?[%\\p{Sc}]?$))");
 
   private Csv() {}
 
@@ -21,6 +26,11 @@ public final class Csv {
     return line.append("\r\n").toString();
   }
 
+  /** A line that people may open in a spreadsheet: no cell of it is a formula. */
+  public static String lineWithoutFormulas(List<String> cells) {
+    return line(cells.stream().map(Csv::asText).toList());
+  }
+
   /** A cell, in quotes if it needs them. */
   public static String quoted(String cell) {
     boolean plain =
@@ -31,7 +41,14 @@ public final class Csv {
 
   /** Puts an apostrophe before a text that a spreadsheet would run as a formula. */
   public static String asText(String cell) {
-    return !cell.isEmpty() && "=+-@".indexOf(cell.charAt(0)) >= 0 ? "'" + cell : cell;
+    return FORMULA.matcher(cell).lookingAt() ? "'" + cell : cell;
+  }
+
+  /** Removes the apostrophe of {@link #asText}. */
+  public static String withoutApostrophe(String cell) {
+    return cell.startsWith("'") && asText(cell.substring(1)).equals(cell)
+        ? cell.substring(1)
+        : cell;
   }
 
   /** Reads the cells of the next line, or returns empty at the end of the file. */

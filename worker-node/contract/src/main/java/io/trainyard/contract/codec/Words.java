@@ -1,6 +1,9 @@
 package io.trainyard.contract.codec;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
+import java.util.Locale;
 
 /** Makes text from outside safe to show in a terminal or a log, and shortens lists. */
 public final class Words {
@@ -55,5 +58,24 @@ public final class Words {
           false;
       default -> true;
     };
+  }
+
+  /** A value with all whole digits and at least four: 12,412 or 0.03125. */
+  public static String amount(double value) {
+    return Math.abs(value) >= 1000 ? String.format(Locale.ROOT, "%,.0f", value) : number(value, 4);
+  }
+
+  /**
+   * A share of so many items, such as 91 %. It has a decimal if one item makes no whole percent.
+   */
+  public static String percent(double share, long items) {
+    return String.format(Locale.ROOT, items < 200 ? "%.0f %%" : "%.1f %%", 100 * share);
+  }
+
+  /** A number with at most so many significant digits and without an exponent, such as 12400. */
+  public static String number(double value, int digits) {
+    return Double.isFinite(value)
+        ? new BigDecimal(value, new MathContext(digits)).stripTrailingZeros().toPlainString()
+        : Double.toString(value);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param test split that is evaluated once, after training
  * @param preparation how an item is made from a picture or a row; null for MNIST and in older
  *     manifests
+ * @param groups null if each item stands alone
+ * @param origins null for IDX files and in older manifests
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetManifest(
@@ -33,7 +36,9 @@ public record DatasetManifest(
     DatasetSplit training,
     DatasetSplit validation,
     DatasetSplit test,
-    @Nullable Preparation preparation) {
+    @Nullable Preparation preparation,
+    @Nullable StoredGroups groups,
+    @Nullable StoredOrigins origins) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
 
@@ -41,6 +46,35 @@ public record DatasetManifest(
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
     features = features == null ? null : List.copyOf(features);
+  }
+
+  /** Creates a manifest without groups and origins. */
+  public DatasetManifest(
+      String kind,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      boolean synthetic,
+      @Nullable NumberFormat numbers,
+      @Nullable List<Feature> features,
+      DatasetSplit training,
+      DatasetSplit validation,
+      DatasetSplit test,
+      @Nullable Preparation preparation) {
+    this(
+        kind,
+        itemShape,
+        classes,
+        labels,
+        synthetic,
+        numbers,
+        features,
+        training,
+        validation,
+        test,
+        preparation,
+        null,
+        null);
   }
 
   /** Creates a manifest without a preparation. */
@@ -104,7 +138,31 @@ public record DatasetManifest(
     return training.items() + validation.items() + test.items();
   }
 
+  /** The most folds that the training and validation items can be cut into. */
+  public long maxFolds() {
+    return groups == null ? training.items() + validation.items() : groups.pooled();
+  }
+
+  /** The ids of all blobs that it names: the chunks, then those of the groups and origins. */
+  public List<String> blobs() {
+    List<String> ids = new ArrayList<>();
+    List.of(training, validation, test).forEach(split -> ids.addAll(split.chunks()));
+    if (groups != null) {
+      ids.addAll(groups.blobs());
+    }
+    if (origins != null) {
+      origins.pages().forEach(page -> ids.add(page.blob()));
+      ids.addAll(origins.order());
+    }
+    return ids;
+  }
+
   public int chunks() {
     return training.chunks().size() + validation.chunks().size() + test.chunks().size();
+  }
+
+  /** The labels in its chunks are below this number. */
+  public int labelLimit() {
+    return NumberLabel.limit(classes, preparation);
   }
 }

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param otherNames further names, which the same data was given when it was added again; they work
  *     like {@code name}
  * @param textColumns the columns of a table that are learned from as text
+ * @param numberLabel set if the label is a number, which counts as one class with the name of its
+ *     column
  */
 public record DatasetView(
     String id,
@@ -44,7 +46,54 @@ public record DatasetView(
     String kind,
     List<Long> classItems,
     List<String> otherNames,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> textColumns) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> textColumns,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel) {
+  public DatasetView(
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      Instant storedAt,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      long trainingItems,
+      long validationItems,
+      long testItems,
+      int chunks,
+      long rawBytes,
+      long storedBytes,
+      int copies,
+      List<String> warnings,
+      @Nullable String kind,
+      @Nullable List<Long> classItems,
+      @Nullable List<String> otherNames,
+      @Nullable List<String> textColumns,
+      @Nullable NumberLabel numberLabel) {
+    this.id = id;
+    this.name = name;
+    this.source = source;
+    this.synthetic = synthetic;
+    this.storedAt = storedAt;
+    this.itemShape = List.copyOf(itemShape);
+    this.classes = classes;
+    this.labels = List.copyOf(labels);
+    this.trainingItems = trainingItems;
+    this.validationItems = validationItems;
+    this.testItems = testItems;
+    this.chunks = chunks;
+    this.rawBytes = rawBytes;
+    this.storedBytes = storedBytes;
+    this.copies = copies;
+    this.warnings = List.copyOf(warnings);
+    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
+    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
+    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
+    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+    this.numberLabel = numberLabel;
+  }
+
+  /** Creates the view of a dataset with classes. */
   public DatasetView(
       String id,
       String name,
@@ -66,26 +115,28 @@ public record DatasetView(
       @Nullable List<Long> classItems,
       @Nullable List<String> otherNames,
       @Nullable List<String> textColumns) {
-    this.id = id;
-    this.name = name;
-    this.source = source;
-    this.synthetic = synthetic;
-    this.storedAt = storedAt;
-    this.itemShape = List.copyOf(itemShape);
-    this.classes = classes;
-    this.labels = List.copyOf(labels);
-    this.trainingItems = trainingItems;
-    this.validationItems = validationItems;
-    this.testItems = testItems;
-    this.chunks = chunks;
-    this.rawBytes = rawBytes;
-    this.storedBytes = storedBytes;
-    this.copies = copies;
-    this.warnings = List.copyOf(warnings);
-    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
-    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
-    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
-    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+    this(
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        trainingItems,
+        validationItems,
+        testItems,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        warnings,
+        kind,
+        classItems,
+        otherNames,
+        textColumns,
+        null);
   }
 
   /** Creates the view of a dataset without texts. */
@@ -229,6 +280,7 @@ public record DatasetView(
         kind,
         classItems,
         newOtherNames,
-        textColumns);
+        textColumns,
+        numberLabel);
   }
 }

@@ -20,6 +20,14 @@ public enum ImportNote {
       "Column %d is empty. If two tables stand side by side, save each in a file of its own."),
   ROW_WITHOUT_CLASS("One row has no class and was left out."),
   ROWS_WITHOUT_CLASS("%d rows have no class and were left out."),
+  WILD_LABEL("Column %s has %s, far outside the usual %s to %s. Is it a mistake?"),
+  ROWS_WITHOUT_NUMBER("Rows without a number in column %s were left out: %d."),
+  NUMBERS_AS_CLASSES(
+      "The numbers in column %s were read as classes. If they are a quantity, predict a number (--predict number)."),
+  LABEL_GUESSED(
+      "Column %s was taken for the label. To predict %s instead, name it as the label (--label)."),
+  NUMBERS_FROM_TABLE("Column %s of the table %s gives the numbers."),
+  CLASSES_MERGED("Classes %s were merged."),
   LINE_SKIPPED("One line that does not belong to the table was skipped."),
   LINES_SKIPPED("%d lines that do not belong to the table were skipped."),
   COLUMNS_LEFT_OUT("Columns left out: %s."),
@@ -38,6 +46,8 @@ public enum ImportNote {
   RARE_CLASSES(
       "Classes %s have less than a tenth of the items of the largest class: add more, or the model"
           + " may never answer with them."),
+  SIMILAR_CLASSES(
+      "Classes %s differ only in letter case or a final period. To make them one, add the data again and merge such classes (--merge-classes)."),
   LABELS_ONLY_TESTED("Labels %s occur only in the test set."),
   LABELS_UNUSED("Labels %s are unused: no item has them."),
   FAULTY_ITEMS("%d of %d items were faulty and left out. The first: %s."),
@@ -61,15 +71,44 @@ public enum ImportNote {
   TEXTS_EMPTY("In column %s, %d of %d texts are empty."),
   FILES_WITHOUT_TEXT(
       "Files that are no .txt files in the folder of a class were left out: %d, such as %s."),
+  EQUAL_ITEMS(
+      "%d of %d items repeat another one, such as %s and %s. Equal items stay in one split, so that none is both learned and tested (--split random separates them)."),
+  EQUAL_ITEMS_APART(
+      "%d of %d items repeat another one, such as %s and %s. They can be both learned and tested, which flatters the score. Without --split random, they stay together."),
+  FEW_DIFFERENT_ITEMS(
+      "%d of %d items repeat another one, such as %s and %s. Too few differ to test on new ones, so the score says little. Add other items."),
+  EQUAL_ITEMS_OTHER_CLASS(
+      "%d of %d items equal one of another class, such as %s and %s. If that is a mistake, correct or remove them."),
+  EQUAL_ITEMS_TESTED(
+      "%d of %d test items equal a training item, such as %s and %s, which flatters the score. Remove them, or add all data without a test set."),
+  LABEL_GIVEN_AWAY(
+      "Column %s alone gives the label away: for example, %s goes with %s. If it is not known at the time of a prediction, leave it out (--column %s)."),
+  IDS_GROUPED(
+      "Column %s repeats ids, such as %s. The rows of an id stay in one split, so that the test shows how well new ids are predicted (--group none treats it like other columns)."),
+  IDS_APART(
+      "Column %s repeats values such as %s, which can be both learned and tested. If the model is meant for new ones, keep their rows together (--group %s)."),
+  IDS_TESTED(
+      "%d of %d test rows have an id in column %s that training rows have, too, such as %s. If the model is meant for new ids, add all rows without a test set."),
+  ORDERED_IN_TIME(
+      "The rows are ordered by column %s, from %s to %s. If the model is to predict the future, test it on the latest rows (--split time)."),
+  SPLIT_BY_COLUMN("The rows are split by time, and column %s says which are the latest."),
+  SPLIT_BY_ORDER("The rows are split by time, and the last ones of the table count as the latest."),
+  TOO_MANY_TO_COMPARE("With more than %d items, equal ones and repeated ids are not looked for."),
   /** This and the following are reasons to leave out a column. */
   COLUMN_EMPTY("It has no values."),
   COLUMN_CONSTANT("It has one value only."),
   COLUMN_COUNTS_ROWS("It counts the rows."),
   COLUMN_LIKE_ID("It has another number in each row, like an id."),
+  COLUMN_GROUPS("It says which rows belong together."),
   COLUMN_LONG_TEXTS("It has long texts, or more than %d different ones."),
   COLUMN_DIFFERENT_TEXTS("It has %d different texts in %d rows."),
 
   /** This and the following say why an item is invalid, after its place. */
+  CELL_FILLED("Column %s has no value; %s is used instead."),
+  CELL_UNREADABLE("Column %s has \"%s\" instead of %s; %s is used instead."),
+  CELL_UNKNOWN("Column %s has \"%s\", which the training data did not have."),
+  CELL_WITHOUT_TEXT("Column %s has no text."),
+  CELL_TEXT_CUT("Of a long text in column %s, only the first %d bytes are read."),
   FAULT_CELLS("has %d cells instead of %d"),
   FAULT_CLASS_NAME("is no name of a class"),
   FAULT_EMPTY("is empty"),

@@ -12,20 +12,40 @@ import org.jspecify.annotations.Nullable;
  * One item of a dataset for display: a picture or a row of values.
  *
  * @param label name of the item's class
- * @param png the picture as a PNG in base64, at most 64 pixels a side; null for a row
+ * @param png the picture as a PNG in base64, at most 64 pixels a side, or 256 if it is asked for by
+ *     position; null for a row
  * @param values the values of a table row or of an item that is no picture; null for a picture
  * @param texts the texts of a stored row by the names of their columns; null if it has none. The
  *     values have their lengths in characters
+ * @param file the path of the picture or text in its upload, or the name of a row's table if two
+ *     were uploaded. This and the following are set only for items that are asked for by position,
+ *     and only if the dataset knows them
+ * @param line where the row starts in its table, from 1
+ * @param cells the cells of the row by the names of their columns, as the table had them. Without a
+ *     line, they are restored from the item: rounded, and with gaps filled
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemSample(
     String label,
     @Nullable String png,
     @Nullable List<String> values,
-    @Nullable Map<String, String> texts) {
+    @Nullable Map<String, String> texts,
+    @Nullable String file,
+    @Nullable Long line,
+    @Nullable Map<String, String> cells) {
   public ItemSample {
+    cells = cells == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     values = values == null ? null : List.copyOf(values);
     texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+  }
+
+  /** Creates an item without its origin. */
+  public ItemSample(
+      String label,
+      @Nullable String png,
+      @Nullable List<String> values,
+      @Nullable Map<String, String> texts) {
+    this(label, png, values, texts, null, null, null);
   }
 
   /** Creates an item without texts. */

@@ -8,13 +8,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param white the value that is white in pictures with 16 bits, such as 4095 for a camera with 12
  *     bits; null for 65535
+ * @param numberLabel null if the pictures have classes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PicturePreparation(Fit fit, @Nullable Integer white) implements Preparation {
+public record PicturePreparation(
+    Fit fit, @Nullable Integer white, @Nullable NumberLabel numberLabel) implements Preparation {
   public PicturePreparation {
     if (white != null && white < 1) {
       throw new IllegalArgumentException("white must be positive, not " + white);
     }
+  }
+
+  /** For pictures with classes. */
+  public PicturePreparation(Fit fit, @Nullable Integer white) {
+    this(fit, white, null);
   }
 
   /** For pictures that use all their bits. */

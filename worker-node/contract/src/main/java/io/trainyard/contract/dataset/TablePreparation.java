@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param delimiter the character between the cells; null for a workbook, and in older preparations
  * @param texts the columns of sentences, which an item holds behind its numbers. They are not among
  *     the inputs, because released clients know only two kinds of those
+ * @param numberLabel set if the label is a number, which counts as one class with the name of its
+ *     column
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TablePreparation(
@@ -26,7 +28,8 @@ public record TablePreparation(
     boolean header,
     @Nullable String classColumn,
     @Nullable String delimiter,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextColumn> texts)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextColumn> texts,
+    @Nullable NumberLabel numberLabel)
     implements Preparation {
   public TablePreparation(
       List<InputColumn> inputs,
@@ -34,13 +37,26 @@ public record TablePreparation(
       boolean header,
       @Nullable String classColumn,
       @Nullable String delimiter,
-      @Nullable List<TextColumn> texts) {
+      @Nullable List<TextColumn> texts,
+      @Nullable NumberLabel numberLabel) {
     this.inputs = List.copyOf(inputs);
     this.columns = List.copyOf(columns);
     this.header = header;
     this.classColumn = classColumn;
     this.delimiter = delimiter;
     this.texts = texts == null ? List.of() : List.copyOf(texts);
+    this.numberLabel = numberLabel;
+  }
+
+  /** Creates the preparation of a table with classes. */
+  public TablePreparation(
+      List<InputColumn> inputs,
+      List<String> columns,
+      boolean header,
+      @Nullable String classColumn,
+      @Nullable String delimiter,
+      @Nullable List<TextColumn> texts) {
+    this(inputs, columns, header, classColumn, delimiter, texts, null);
   }
 
   /** Creates the preparation of a table without texts. */

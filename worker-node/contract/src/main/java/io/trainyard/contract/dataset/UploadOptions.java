@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Options for reading an upload. The master derives an option that is null from the files.
  *
  * @param label for a table: the column with the classes, by name or by number counted from 1; for
- *     pictures: the level of the folders that are the classes
+ *     pictures: the level of the folders that are the classes, or a column of the table beside them
  * @param header for a table: whether its first line contains the column names
  * @param delimiter for a table: one of {@link #DELIMITERS}
  * @param rows height to which pictures are scaled; null if {@code columns} is null
@@ -38,6 +40,12 @@ import org.jspecify.annotations.Nullable;
  * @param columnUses for a table: what becomes of single columns, by name or by number from 1
  * @param textColumns for a table: columns that are learned from as text, by name or by number from
  *     1, unless {@code label} or {@code columnUses} names them
+ * @param predict whether the label is classes or a number
+ * @param mergeClasses whether classes are one if their names differ only in letter case or a final
+ *     period
+ * @param group for a table: the column, by name or by number from 1, whose equal cells keep rows in
+ *     one split; {@value #NO_GROUP} if no column does
+ * @param split without it, equal items and groups are drawn at random as a whole
  */
 public record UploadOptions(
     @Nullable String label,
@@ -51,7 +59,13 @@ public record UploadOptions(
     @Nullable Boolean decimalComma,
     @Nullable Boolean dayFirst,
     Map<String, ColumnUse> columnUses,
-    List<String> textColumns) {
+    List<String> textColumns,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LabelKind predict,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mergeClasses,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String group,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split) {
+  public static final String NO_GROUP = "none";
+
   public static final UploadOptions NONE =
       new UploadOptions(null, null, null, null, null, false, null, 0);
 
@@ -71,7 +85,11 @@ public record UploadOptions(
           "decimalComma",
           "dayFirst",
           "columnUses",
-          "textColumns");
+          "textColumns",
+          "predict",
+          "mergeClasses",
+          "group",
+          "split");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";
@@ -118,7 +136,11 @@ public record UploadOptions(
         decimalComma,
         dayFirst,
         columnUses,
-        List.of());
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Creates options without those for single columns. */
@@ -132,6 +154,10 @@ public record UploadOptions(
       @Nullable Double testShare,
       long seed) {
     this(label, header, delimiter, rows, columns, grey, testShare, seed, null, null, Map.of());
+  }
+
+  public boolean mergesClasses() {
+    return Boolean.TRUE.equals(mergeClasses);
   }
 
   /** The options as form fields, without those that are not set. */
@@ -148,6 +174,10 @@ public record UploadOptions(
     put(fields, "dayFirst", dayFirst);
     put(fields, "columnUses", columnUses.isEmpty() ? null : Json.text(new TreeMap<>(columnUses)));
     put(fields, "textColumns", textColumns.isEmpty() ? null : Json.text(textColumns));
+    put(fields, "predict", predict == null ? null : predict.word());
+    put(fields, "mergeClasses", mergeClasses);
+    put(fields, "group", group);
+    put(fields, "split", split == null ? null : split.word());
     return fields;
   }
 
@@ -166,7 +196,11 @@ public record UploadOptions(
         truth("decimalComma", fields.get("decimalComma")),
         truth("dayFirst", fields.get("dayFirst")),
         uses(fields.get("columnUses")),
-        names(fields.get("textColumns")));
+        names(fields.get("textColumns")),
+        choice("predict", fields, LabelKind.values()),
+        truth("mergeClasses", fields.get("mergeClasses")),
+        fields.get("group"),
+        choice("split", fields, SplitKind.values()));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */
@@ -193,6 +227,17 @@ public record UploadOptions(
       case "false" -> false;
       default -> throw refused(field, text, "true or false");
     };
+  }
+
+  private static <E extends Enum<E>> @Nullable E choice(
+      String field, Map<String, String> fields, E[] choices) {
+    String text = fields.get(field);
+    List<String> words =
+        Arrays.stream(choices).map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+    if (text != null && !words.contains(text)) {
+      throw refused(field, text, Words.all(words, "or"));
+    }
+    return text == null ? null : choices[words.indexOf(text)];
   }
 
   private static @Nullable Integer[] size(@Nullable String text) {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.dataset;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param warnings oddities that do not prevent training, one sentence each
  * @param samples some items for display
  * @param tableColumns all columns of a table and what becomes of them; empty for pictures
+ * @param numberLabel set if the label is a number, which counts as one class with the name of its
+ *     column
+ * @param dataWarnings those of the warnings that concern the honesty of scores, with their options
  */
 public record UploadPreview(
     String kind,
@@ -30,7 +34,9 @@ public record UploadPreview(
     List<DatasetFault> firstFaults,
     List<String> warnings,
     List<ItemSample> samples,
-    List<ColumnPreview> tableColumns) {
+    List<ColumnPreview> tableColumns,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -71,7 +77,9 @@ public record UploadPreview(
       List<DatasetFault> firstFaults,
       List<String> warnings,
       List<ItemSample> samples,
-      @Nullable List<ColumnPreview> tableColumns) {
+      @Nullable List<ColumnPreview> tableColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable List<DataWarning> dataWarnings) {
     this.kind = kind;
     this.itemShape = List.copyOf(itemShape);
     this.columns = List.copyOf(columns);
@@ -83,5 +91,36 @@ public record UploadPreview(
     this.warnings = List.copyOf(warnings);
     this.samples = List.copyOf(samples);
     this.tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
+    this.numberLabel = numberLabel;
+    this.dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
+  }
+
+  /** Creates the preview of an upload with classes. */
+  public UploadPreview(
+      String kind,
+      List<Integer> itemShape,
+      List<String> columns,
+      long items,
+      long testItems,
+      List<ClassCount> balance,
+      long faults,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      List<ItemSample> samples,
+      @Nullable List<ColumnPreview> tableColumns) {
+    this(
+        kind,
+        itemShape,
+        columns,
+        items,
+        testItems,
+        balance,
+        faults,
+        firstFaults,
+        warnings,
+        samples,
+        tableColumns,
+        null,
+        null);
   }
 }

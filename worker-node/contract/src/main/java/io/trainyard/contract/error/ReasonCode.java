@@ -149,6 +149,12 @@ public enum ReasonCode {
   PICTURES_SMALL_FOR_ENCODER,
   /** The pictures may be drawings or scans, which a CNN may learn better than an encoder. */
   CNN_MAY_BE_BETTER,
+  /** The dataset is small, so the model is the average of several networks (folds). */
+  TRAINS_FOLDS,
+  /** The dataset has too few items, or groups of items, for the folds (most folds). */
+  FOLDS_NEED_ITEMS,
+  /** The networks of all folds do not fit into the memory of a worker (most folds). */
+  FOLDS_NEED_MEMORY,
   /** The encoder takes pictures, and the dataset has none (encoder). */
   ENCODER_NEEDS_PICTURES,
   /** The encoder takes texts, and the dataset has none (encoder). */
@@ -161,6 +167,8 @@ public enum ReasonCode {
   SETTING_NEEDS_VALIDATION,
   /** The hyperparameter changes pictures, and the dataset has none (its key). */
   SETTING_NEEDS_PICTURES,
+  /** The hyperparameter concerns classes, and the label is a number (its key). */
+  SETTING_NEEDS_CLASSES,
   /** A search varies the hyperparameter, but has fewer than two values for it (its key). */
   SETTING_NEEDS_VALUES,
   /** A search has a range for a hyperparameter that needs single values (its key). */

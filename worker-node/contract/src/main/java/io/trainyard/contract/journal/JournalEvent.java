@@ -228,17 +228,31 @@ public sealed interface JournalEvent {
   /** A user changes the run's priority in the queue. */
   record PriorityChanged(String runId, int priority) implements RunEvent {}
 
-  /** A user changes the run's name, tags, notes or archived flag. Null leaves a value unchanged. */
+  /**
+   * A user changes the run's name, tags, notes, archived flag or the threshold of its model. Null
+   * leaves a value unchanged.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Annotated(
       String runId,
       @Nullable String name,
       @Nullable List<String> tags,
       @Nullable String notes,
-      @Nullable Boolean archived)
+      @Nullable Boolean archived,
+      @Nullable Double threshold)
       implements RunEvent {
     public Annotated {
       tags = tags == null ? null : List.copyOf(tags);
+    }
+
+    /** Leaves the threshold unchanged. */
+    public Annotated(
+        String runId,
+        @Nullable String name,
+        @Nullable List<String> tags,
+        @Nullable String notes,
+        @Nullable Boolean archived) {
+      this(runId, name, tags, notes, archived, null);
     }
   }
 
@@ -268,6 +282,8 @@ public sealed interface JournalEvent {
    *
    * @param validationAccuracy 0 to 1
    * @param validationLoss mean cross-entropy over the validation split
+   * @param validationError mean absolute error on the validation split; null unless the label is a
+   *     number
    */
   record TrialReported(
       String runId,
@@ -275,10 +291,25 @@ public sealed interface JournalEvent {
       Owner owner,
       int epoch,
       double validationAccuracy,
-      double validationLoss)
+      double validationLoss,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double validationError)
       implements OwnerEvent {
+
+    /** The report of a trial with classes. */
+    public TrialReported(
+        String runId,
+        int attempt,
+        Owner owner,
+        int epoch,
+        double validationAccuracy,
+        double validationLoss) {
+      this(runId, attempt, owner, epoch, validationAccuracy, validationLoss, null);
+    }
+
     public Score validationScore() {
-      return ScoreMetric.ACCURACY.of(validationAccuracy);
+      return validationError == null
+          ? ScoreMetric.ACCURACY.of(validationAccuracy)
+          : ScoreMetric.ERROR.of(validationError);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.trainyard.contract.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import java.time.Instant;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param runId the run that trained the model
  * @param runName name of that run, if it has one
  * @param labels labels of the model, such as {@code production}
+ * @param testError mean absolute error on the test split; null unless the label is a number
+ * @param threshold the {@link Threshold} that a user has stored; null if there is none
+ * @param estimate the score to expect on new items; null if no item was held out
  */
 public record ModelView(
     String id,
@@ -29,12 +34,51 @@ public record ModelView(
     long parameters,
     long bytes,
     Instant createdAt,
-    List<String> labels) {
+    List<String> labels,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double testError,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double threshold,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Estimate estimate) {
   public ModelView {
     labels = List.copyOf(labels);
   }
 
+  /** A model with classes and without a threshold. */
+  public ModelView(
+      String id,
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      String datasetId,
+      String dataset,
+      Hyperparameters hyperparameters,
+      int epochs,
+      double testAccuracy,
+      long parameters,
+      long bytes,
+      Instant createdAt,
+      List<String> labels) {
+    this(
+        id,
+        runId,
+        runName,
+        model,
+        datasetId,
+        dataset,
+        hyperparameters,
+        epochs,
+        testAccuracy,
+        parameters,
+        bytes,
+        createdAt,
+        labels,
+        null,
+        null,
+        null);
+  }
+
   public Score testScore() {
-    return ScoreMetric.ACCURACY.of(testAccuracy);
+    return testError == null
+        ? ScoreMetric.ACCURACY.of(testAccuracy)
+        : ScoreMetric.ERROR.of(testError);
   }
 }

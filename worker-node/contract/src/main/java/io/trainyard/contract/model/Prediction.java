@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param blobId the file that made the prediction: the model or a checkpoint
  * @param epoch epoch at which the file was saved, from 1
  * @param iteration iteration at which the file was saved, from 1
- * @param classes all classes, the most probable first
+ * @param classes all classes, the most probable first, unless a {@link Threshold} chooses the other
  * @param picture how the picture was converted; null if the request contained numbers
  * @param milliseconds time the master took, including reading the model
  * @param loaded whether the model was already in the master's memory
  * @param notes what a person should know about the item, one sentence each, such as cells that were
  *     missing; null if there is nothing
+ * @param number set if the label is a number; {@code classes} is then empty
+ * @param unfamiliar whether the item is unlike the training data; null if the model cannot tell
+ * @param unfamiliarCells the first few cells that make a row unfamiliar; null if there are none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Prediction(
@@ -34,10 +37,46 @@ public record Prediction(
     @Nullable PictureUse picture,
     double milliseconds,
     boolean loaded,
-    @Nullable List<String> notes) {
+    @Nullable List<String> notes,
+    @Nullable PredictedNumber number,
+    @Nullable Boolean unfamiliar,
+    @Nullable List<UnfamiliarCell> unfamiliarCells) {
   public Prediction {
     classes = List.copyOf(classes);
-    notes = notes == null || notes.isEmpty() ? null : List.copyOf(notes);
+    notes = Remarks.unlessEmpty(notes);
+    unfamiliarCells = Remarks.unlessEmpty(unfamiliarCells);
+  }
+
+  /** The prediction of a class. */
+  public Prediction(
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      Stage stage,
+      String blobId,
+      int epoch,
+      long iteration,
+      List<ClassProbability> classes,
+      @Nullable PictureUse picture,
+      double milliseconds,
+      boolean loaded,
+      @Nullable List<String> notes) {
+    this(
+        runId,
+        runName,
+        model,
+        stage,
+        blobId,
+        epoch,
+        iteration,
+        classes,
+        picture,
+        milliseconds,
+        loaded,
+        notes,
+        null,
+        null,
+        null);
   }
 
   /** Creates a prediction without notes. */
@@ -70,6 +109,20 @@ public record Prediction(
 
   /** The same prediction with these notes. */
   public Prediction withNotes(List<String> about) {
+    return with(classes, about);
+  }
+
+  /** The same prediction with at most so many classes. */
+  public Prediction withTop(int top) {
+    return with(classes.subList(0, Math.min(top, classes.size())), notes);
+  }
+
+  /** Why the item is unfamiliar, then the notes. */
+  public List<String> remarks() {
+    return Remarks.sentences(unfamiliar, unfamiliarCells, notes);
+  }
+
+  private Prediction with(List<ClassProbability> classes, @Nullable List<String> about) {
     return new Prediction(
         runId,
         runName,
@@ -82,7 +135,10 @@ public record Prediction(
         picture,
         milliseconds,
         loaded,
-        about);
+        about,
+        number,
+        unfamiliar,
+        unfamiliarCells);
   }
 
   /** Whether the model is finished. */

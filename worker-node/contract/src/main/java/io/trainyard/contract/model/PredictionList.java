@@ -58,6 +58,10 @@ public record PredictionList(
         item.classes(),
         item.picture(),
         milliseconds / predictions.size(),
-        loaded || index > 0);
+        loaded || index > 0,
+        item.notes(),
+        item.number(),
+        item.unfamiliar(),
+        item.unfamiliarCells());
   }
 }

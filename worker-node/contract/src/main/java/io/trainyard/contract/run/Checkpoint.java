@@ -13,11 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param iteration iterations completed, counted over all epochs
  * @param validationAccuracy validation accuracy from 0 to 1 if it was saved at the end of an epoch,
  *     else null
+ * @param validationError mean absolute error on the validation split; null unless the label is a
+ *     number
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Checkpoint(
-    String blobId, long bytes, int epoch, long iteration, @Nullable Double validationAccuracy) {
+    String blobId,
+    long bytes,
+    int epoch,
+    long iteration,
+    @Nullable Double validationAccuracy,
+    @Nullable Double validationError) {
+
+  /** A checkpoint of a run with classes. */
+  public Checkpoint(
+      String blobId, long bytes, int epoch, long iteration, @Nullable Double validationAccuracy) {
+    this(blobId, bytes, epoch, iteration, validationAccuracy, null);
+  }
+
   public @Nullable Score validationScore() {
-    return Score.ofAccuracy(validationAccuracy);
+    return Score.of(validationAccuracy, validationError);
   }
 }

@@ -14,11 +14,27 @@ import org.jspecify.annotations.Nullable;
  * @param labels labels of its model
  * @param blobId its model file or, without a model, the checkpoint to continue from; null if there
  *     is neither
+ * @param threshold the one stored with its model; null if there is none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EndedRun(
-    RunView view, Origin origin, String requestHash, List<String> labels, @Nullable String blobId) {
+    RunView view,
+    Origin origin,
+    String requestHash,
+    List<String> labels,
+    @Nullable String blobId,
+    @Nullable Double threshold) {
   public EndedRun {
     labels = List.copyOf(labels);
+  }
+
+  /** A run without a threshold. */
+  public EndedRun(
+      RunView view,
+      Origin origin,
+      String requestHash,
+      List<String> labels,
+      @Nullable String blobId) {
+    this(view, origin, requestHash, labels, blobId, null);
   }
 }

@@ -56,6 +56,13 @@ public final class HyperparameterCatalog {
               Stream.concat(Stream.of(Encoder.NONE), Stream.of(Encoder.values()).map(Encoder::key))
                   .toList()),
           model -> model == ModelType.MLP ? Encoder.NONE : null);
+  public static final HyperparameterDefinition<String> RECIPE =
+      new HyperparameterDefinition<>(
+          "recipe",
+          NETWORK,
+          new Choice(List.of(TabularRecipe.PLAIN, TabularRecipe.NAME)),
+          model -> model == ModelType.MLP ? TabularRecipe.PLAIN : null);
+
   public static final HyperparameterDefinition<List<Integer>> UNITS = layers("units", 8, 4096);
   public static final HyperparameterDefinition<List<Integer>> FILTERS = layers("filters", 5, 512);
   public static final HyperparameterDefinition<Double> DROPOUT = number("dropout", NETWORK, 0.9);
@@ -70,6 +77,9 @@ public final class HyperparameterCatalog {
       number("warmupEpochs", LEARNING, 100);
   public static final HyperparameterDefinition<String> CLASS_WEIGHTS =
       choice("classWeights", LEARNING, "equal", "balanced");
+
+  public static final HyperparameterDefinition<Long> FOLDS =
+      new HyperparameterDefinition<>("folds", LEARNING, new WholeNumber(1, 20), model -> 1L);
 
   public static final HyperparameterDefinition<Double> SHIFT = number("shift", AUGMENTATION, 0.5);
   public static final HyperparameterDefinition<Double> ROTATION =
@@ -92,6 +102,7 @@ public final class HyperparameterCatalog {
           LEARNING_RATE,
           SEED,
           ENCODER,
+          RECIPE,
           UNITS,
           FILTERS,
           DROPOUT,
@@ -100,6 +111,7 @@ public final class HyperparameterCatalog {
           SCHEDULE,
           WARMUP_EPOCHS,
           CLASS_WEIGHTS,
+          FOLDS,
           SHIFT,
           ROTATION,
           ZOOM,

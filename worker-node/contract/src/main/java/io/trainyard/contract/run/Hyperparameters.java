@@ -90,6 +90,13 @@ public record Hyperparameters(
     return learningRate > DIVERGING_LEARNING_RATE;
   }
 
+  /** The number of folds, each of which has its own network; 1 for a run without folds. */
+  public int folds() {
+    return HyperparameterValidation.valueOf(this, HyperparameterCatalog.FOLDS)
+        .orElse(1L)
+        .intValue();
+  }
+
   /** A copy with another number of epochs. */
   public Hyperparameters withEpochs(int other) {
     return new Hyperparameters(other, batchSize, learningRate, seed, additional);

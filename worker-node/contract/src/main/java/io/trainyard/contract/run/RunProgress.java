@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param workers the workers that learn the run together; null if it is only one
  * @param workerLimit why one worker learns the run although more were requested, else null
  * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
+ * @param validationError mean absolute error on the validation split; null unless the label is a
+ *     number
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunProgress(
@@ -27,7 +29,9 @@ public record RunProgress(
     @Nullable Double imagesPerSecond,
     @Nullable RunWorkers workers,
     @Nullable CodedReason workerLimit,
-    @Nullable EncodingProgress encoding) {
+    @Nullable EncodingProgress encoding,
+    @Nullable Double validationError) {
+
   /** The progress of a run that is not encoding its dataset. */
   public RunProgress(
       String runId,
@@ -53,6 +57,7 @@ public record RunProgress(
         imagesPerSecond,
         workers,
         workerLimit,
+        null,
         null);
   }
 
@@ -120,7 +125,8 @@ public record RunProgress(
         imagesPerSecond,
         workers,
         workerLimit,
-        encoded);
+        encoded,
+        validationError);
   }
 
   /** The phases of an attempt. */

@@ -1,6 +1,10 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
@@ -26,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  *     always one
  * @param bestEpoch the epoch after which the network became the model, because it had the best
  *     validation accuracy; null if the model is simply the last network
+ * @param validationError mean absolute error on the validation split; null unless the label is a
+ *     number
+ * @param testErrors set if the label is a number; {@code testAccuracy} is then 0
+ * @param estimate the score to expect on new items; null if no item was held out
+ * @param findings what holds the model back, the most urgent first; empty in lists of runs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunResult(
@@ -42,10 +51,53 @@ public record RunResult(
     double imagesPerSecond,
     PhaseTimes seconds,
     @Nullable List<WorkerCountChange> workers,
-    @Nullable Integer bestEpoch) {
+    @Nullable Integer bestEpoch,
+    @Nullable Double validationError,
+    @Nullable NumberErrors testErrors,
+    @Nullable Estimate estimate,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
+
   public RunResult {
+    findings = findings == null ? List.of() : List.copyOf(findings);
     confusion = confusion.stream().map(List::copyOf).toList();
     workers = workers == null ? null : List.copyOf(workers);
+  }
+
+  /** The result of a run with classes. */
+  public RunResult(
+      String modelId,
+      long modelBytes,
+      long parameters,
+      int epochs,
+      long lastIteration,
+      double trainLoss,
+      @Nullable Double validationAccuracy,
+      double testAccuracy,
+      double testLoss,
+      List<List<Integer>> confusion,
+      double imagesPerSecond,
+      PhaseTimes seconds,
+      @Nullable List<WorkerCountChange> workers,
+      @Nullable Integer bestEpoch) {
+    this(
+        modelId,
+        modelBytes,
+        parameters,
+        epochs,
+        lastIteration,
+        trainLoss,
+        validationAccuracy,
+        testAccuracy,
+        testLoss,
+        confusion,
+        imagesPerSecond,
+        seconds,
+        workers,
+        bestEpoch,
+        null,
+        null,
+        null,
+        List.of());
   }
 
   /** The result of a run with one worker. */
@@ -115,8 +167,30 @@ public record RunResult(
     return bestEpoch != null && bestEpoch < epochs;
   }
 
-  /** A copy without the confusion matrix, which is large if there are many classes. */
+  /** A copy without the confusion matrix, the points and the findings, which can be large. */
   public RunResult withoutConfusion() {
+    return with(
+        List.of(), testErrors == null ? null : testErrors.withoutPoints(), estimate, List.of());
+  }
+
+  public RunResult withAssessment(Assessment assessment) {
+    return with(confusion, testErrors, assessment.estimate(), assessment.findings());
+  }
+
+  /** A result that was stored without an estimate gets that of its test items. */
+  public RunResult withEstimate() {
+    if (estimate != null) {
+      return this;
+    }
+    Estimate ofTest = testErrors == null ? Estimate.ofConfusion(confusion) : testErrors.estimate();
+    return with(confusion, testErrors, ofTest, findings);
+  }
+
+  private RunResult with(
+      List<List<Integer>> matrix,
+      @Nullable NumberErrors errors,
+      @Nullable Estimate expected,
+      List<Finding> found) {
     return new RunResult(
         modelId,
         modelBytes,
@@ -127,18 +201,24 @@ public record RunResult(
         validationAccuracy,
         testAccuracy,
         testLoss,
-        List.of(),
+        matrix,
         imagesPerSecond,
         seconds,
         workers,
-        bestEpoch);
+        bestEpoch,
+        validationError,
+        errors,
+        expected,
+        found);
   }
 
   public @Nullable Score validationScore() {
-    return Score.ofAccuracy(validationAccuracy);
+    return Score.of(validationAccuracy, validationError);
   }
 
   public Score testScore() {
-    return ScoreMetric.ACCURACY.of(testAccuracy);
+    return testErrors == null
+        ? ScoreMetric.ACCURACY.of(testAccuracy)
+        : ScoreMetric.ERROR.of(testErrors.error());
   }
 }

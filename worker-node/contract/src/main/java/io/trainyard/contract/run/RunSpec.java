@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataset the requested id or name; the first attempt determines which dataset it stands for
  * @param workers how many workers learn the run together; null for all that are free
  * @param choice why the master has chosen the model type; null if the request named it
+ * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -19,7 +21,8 @@ public record RunSpec(
     @Nullable String name,
     List<String> tags,
     @Nullable Integer workers,
-    @Nullable ModelChoice choice) {
+    @Nullable ModelChoice choice,
+    @Nullable LabelKind predict) {
   public RunSpec {
     tags = List.copyOf(tags);
   }
@@ -32,7 +35,7 @@ public record RunSpec(
       @Nullable String name,
       List<String> tags,
       @Nullable Integer workers) {
-    this(model, dataset, hyperparameters, name, tags, workers, null);
+    this(model, dataset, hyperparameters, name, tags, workers, null, null);
   }
 
   /** The settings of a run that uses all free workers. */
@@ -47,11 +50,16 @@ public record RunSpec(
 
   /** A copy with this name. */
   public RunSpec withName(String newName) {
-    return new RunSpec(model, dataset, hyperparameters, newName, tags, workers, choice);
+    return new RunSpec(model, dataset, hyperparameters, newName, tags, workers, choice, predict);
   }
 
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
-    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, why);
+    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, why, predict);
+  }
+
+  /** A copy that records what is predicted. */
+  public RunSpec withPredict(@Nullable LabelKind kind) {
+    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, choice, kind);
   }
 }

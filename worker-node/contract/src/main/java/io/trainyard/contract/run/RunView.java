@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     does not train, or ended without a result
  * @param workerLimit why that is only one although more were requested, else null
  * @param choice why the master has chosen the model type; null if the request named it
+ * @param predict NUMBER if the label is a number, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -69,7 +71,8 @@ public record RunView(
     @Nullable CodedReason codedReason,
     @Nullable Integer workers,
     @Nullable CodedReason workerLimit,
-    @Nullable ModelChoice choice) {
+    @Nullable ModelChoice choice,
+    @Nullable LabelKind predict) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -81,7 +84,11 @@ public record RunView(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    return ScoreMetric.ACCURACY;
+    boolean number =
+        (result == null ? predict == LabelKind.NUMBER : Score.errorOf(testScore()) != null)
+            || (progress != null && progress.validationError() != null)
+            || (checkpoint != null && checkpoint.validationError() != null);
+    return number ? ScoreMetric.ERROR : ScoreMetric.ACCURACY;
   }
 
   /** Null until the run has succeeded. */
@@ -162,6 +169,7 @@ public record RunView(
         codedReason,
         workers,
         workerLimit,
+        null,
         null);
   }
 

@@ -26,6 +26,16 @@ public record Score(ScoreMetric metric, double value) {
     return score == null || score.metric != ScoreMetric.ACCURACY ? null : score.value;
   }
 
+  /** The score in a pair of fields of which at most one counts; the error comes first. */
+  public static @Nullable Score of(@Nullable Double accuracy, @Nullable Double error) {
+    return error == null ? ofAccuracy(accuracy) : ScoreMetric.ERROR.of(error);
+  }
+
+  /** The value for a field for the error; null without a score, and for another metric. */
+  public static @Nullable Double errorOf(@Nullable Score score) {
+    return score == null || score.metric != ScoreMetric.ERROR ? null : score.value;
+  }
+
   /** The value for a released field that cannot be null; 0 for another metric. */
   public double accuracyOrZero() {
     return metric == ScoreMetric.ACCURACY ? value : 0;

@@ -8,7 +8,10 @@ public enum ScoreMetric {
   /** The share of items whose class a model recognises. */
   ACCURACY(Comparator.reverseOrder(), true),
   /** The mean of what the training minimises. */
-  LOSS(Comparator.naturalOrder(), false);
+  LOSS(Comparator.naturalOrder(), false),
+
+  /** The mean absolute error of a predicted number, in the unit of the label. */
+  ERROR(Comparator.naturalOrder(), false);
 
   @SuppressWarnings("ImmutableEnumChecker") // Both comparators have no state.
   private final Comparator<Double> bestFirst;

@@ -125,7 +125,8 @@ public record SearchRequest(
         spec.name(),
         spec.tags(),
         spec.workers() == null ? 1 : spec.workers(),
-        spec.choice());
+        spec.choice(),
+        spec.predict());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

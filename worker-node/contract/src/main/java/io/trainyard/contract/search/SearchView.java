@@ -2,6 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Score;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param trials in order of their numbers; empty in a list of searches
  * @param encoder the encoder of all trials; null if they have none, or different ones
  * @param choice why the master has chosen the model type; null if the request named it
+ * @param bestError validation error of the best trial; null unless the label is a number
+ * @param withinNoise numbers of the other trials whose estimates differ from that of the best trial
+ *     by no more than noise; empty in a list of searches
+ * @param predict NUMBER if the label is a number, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -59,10 +64,71 @@ public record SearchView(
     @Nullable String command,
     List<TrialView> trials,
     @Nullable String encoder,
-    @Nullable ModelChoice choice) {
+    @Nullable ModelChoice choice,
+    @Nullable Double bestError,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> withinNoise,
+    @Nullable LabelKind predict) {
+
   public SearchView {
+    withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
     trials = List.copyOf(trials);
+  }
+
+  /** A search with classes. */
+  public SearchView(
+      String searchId,
+      @Nullable String name,
+      SearchState state,
+      String reason,
+      ModelType model,
+      String dataset,
+      SearchMethod method,
+      Map<String, String> space,
+      int runs,
+      @Nullable Integer minutes,
+      int epochs,
+      Instant submittedAt,
+      @Nullable Instant endedAt,
+      int submittedTrials,
+      int endedTrials,
+      long epochsTrained,
+      long activeSeconds,
+      @Nullable String bestRunId,
+      @Nullable Double bestAccuracy,
+      @Nullable String label,
+      @Nullable String command,
+      List<TrialView> trials,
+      @Nullable String encoder,
+      @Nullable ModelChoice choice) {
+    this(
+        searchId,
+        name,
+        state,
+        reason,
+        model,
+        dataset,
+        method,
+        space,
+        runs,
+        minutes,
+        epochs,
+        submittedAt,
+        endedAt,
+        submittedTrials,
+        endedTrials,
+        epochsTrained,
+        activeSeconds,
+        bestRunId,
+        bestAccuracy,
+        label,
+        command,
+        trials,
+        encoder,
+        choice,
+        null,
+        List.of(),
+        null);
   }
 
   /** A search of a given model type without an encoder. */
@@ -138,11 +204,13 @@ public record SearchView(
   }
 
   public @Nullable Score bestScore() {
-    return Score.ofAccuracy(bestAccuracy);
+    return Score.of(bestAccuracy, bestError);
   }
 
   /** What the search optimises. */
   public ScoreMetric scoreMetric() {
-    return ScoreMetric.ACCURACY;
+    return bestError == null && predict != LabelKind.NUMBER
+        ? ScoreMetric.ACCURACY
+        : ScoreMetric.ERROR;
   }
 }

@@ -95,7 +95,8 @@ public final class TrialSettingsGenerator {
             common.tags(),
             search.priority(),
             additional)
-        .toSpec(common.model());
+        .toSpec(common.model())
+        .withPredict(common.predict());
   }
 
   private static @Nullable String nameOf(@Nullable String search, int number) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param testAccuracy test accuracy of a trial that has succeeded
  * @param codedReason the same as {@code reason}, for other languages; null if only the sentence
  *     explains the state
+ * @param validationError mean absolute error on the validation split; null unless the label is a
+ *     number
+ * @param testError mean absolute error on the test split; null unless the label is a number
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TrialView(
@@ -29,9 +32,36 @@ public record TrialView(
     int epochs,
     @Nullable Double validationAccuracy,
     @Nullable Double testAccuracy,
-    @Nullable CodedReason codedReason) {
+    @Nullable CodedReason codedReason,
+    @Nullable Double validationError,
+    @Nullable Double testError) {
   public TrialView {
     settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+  }
+
+  /** A trial with classes. */
+  public TrialView(
+      int number,
+      String runId,
+      RunState state,
+      String reason,
+      Map<String, Object> settings,
+      int epochs,
+      @Nullable Double validationAccuracy,
+      @Nullable Double testAccuracy,
+      @Nullable CodedReason codedReason) {
+    this(
+        number,
+        runId,
+        state,
+        reason,
+        settings,
+        epochs,
+        validationAccuracy,
+        testAccuracy,
+        codedReason,
+        null,
+        null);
   }
 
   /** A trial whose reason has no code. */
@@ -48,6 +78,6 @@ public record TrialView(
   }
 
   public @Nullable Score validationScore() {
-    return Score.ofAccuracy(validationAccuracy);
+    return Score.of(validationAccuracy, validationError);
   }
 }

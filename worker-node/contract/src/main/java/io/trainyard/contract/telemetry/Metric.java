@@ -201,6 +201,8 @@ public sealed interface Metric {
    * @param validationLoss loss over the validation split; null without such a split
    * @param validationAccuracy accuracy over the validation split; null without such a split
    * @param seconds training time of the epoch, without validation
+   * @param validationError mean absolute error on the validation split; null unless the label is a
+   *     number
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Epoch(
@@ -216,11 +218,44 @@ public sealed interface Metric {
       @Nullable Double validationAccuracy,
       double seconds,
       double imagesPerSecond,
-      Instant at)
+      Instant at,
+      @Nullable Double validationError)
       implements Metric {
 
+    /** An epoch of a run with classes. */
+    public Epoch(
+        String runId,
+        int attempt,
+        long sequence,
+        String workerId,
+        int epoch,
+        int epochs,
+        long iteration,
+        double trainLoss,
+        @Nullable Double validationLoss,
+        @Nullable Double validationAccuracy,
+        double seconds,
+        double imagesPerSecond,
+        Instant at) {
+      this(
+          runId,
+          attempt,
+          sequence,
+          workerId,
+          epoch,
+          epochs,
+          iteration,
+          trainLoss,
+          validationLoss,
+          validationAccuracy,
+          seconds,
+          imagesPerSecond,
+          at,
+          null);
+    }
+
     public @Nullable Score validationScore() {
-      return Score.ofAccuracy(validationAccuracy);
+      return Score.of(validationAccuracy, validationError);
     }
 
     @Override
@@ -238,7 +273,8 @@ public sealed interface Metric {
           validationAccuracy,
           seconds,
           imagesPerSecond,
-          at);
+          at,
+          validationError);
     }
   }
 }

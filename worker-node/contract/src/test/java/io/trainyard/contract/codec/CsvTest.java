@@ -39,6 +39,23 @@ class CsvTest {
     assertThat(Csv.read(reader)).isEmpty();
   }
 
+  @Test
+  void formulasBecomeTexts() {
+    for (String cell : List.of("=1+1", "+49 30 1234", "@anna", "-2+3", "-A1", "\t=1", "-1\n+2")) {
+      assertThat(Csv.asText(cell)).isEqualTo("'" + cell);
+      assertThat(Csv.withoutApostrophe("'" + cell)).isEqualTo(cell);
+    }
+    assertThat(Csv.lineWithoutFormulas(List.of("=a,b", "-1"))).isEqualTo("\"'=a,b\",-1\r\n");
+  }
+
+  @Test
+  void numbersAndOtherTextsStayAsTheyAre() {
+    for (String cell : List.of("", "-", "-5", "+1", "-1,5", "-1e-3", "-5 %", "-$5", "a=b", "'s")) {
+      assertThat(Csv.asText(cell)).isEqualTo(cell);
+      assertThat(Csv.withoutApostrophe(cell)).isEqualTo(cell);
+    }
+  }
+
   private static String text(Random random, int length) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < length; i++) {

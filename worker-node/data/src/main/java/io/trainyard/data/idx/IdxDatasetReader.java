@@ -4,9 +4,11 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.picture.DrawingDetection;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
@@ -54,10 +56,13 @@ public final class IdxDatasetReader {
       // Also those classes that no item has.
       List<String> names = idx.balance().names();
       names.forEach(name -> staging.classes().numberOf(name));
+      long[] seen = new long[names.size()];
       byte[] item = new byte[items.itemBytes()];
       for (long index = 0; index < items.items(); index++) {
         items.read(index, ByteBuffer.wrap(item));
-        staging.add(ItemStaging.TargetSplit.TRAINING, names.get(items.label(index)), item);
+        int label = items.label(index);
+        boolean test = holdOut.isTest(label, seen[label]++);
+        staging.add(test ? TargetSplit.TEST : TargetSplit.TRAINING, names.get(label), item);
       }
       return toDataset(
           staging.training(items.itemShape(), NumberFormat.BYTE),
@@ -92,6 +97,7 @@ public final class IdxDatasetReader {
         warnings,
         DrawingDetection.preparation(training, balance.names()),
         List.of(),
+        Arrangement.byPosition(training, test.isPresent()),
         stagedFiles);
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.data.item;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** A split held in memory as raw chunks and shuffled as a whole. Immutable. */
 public final class InMemorySplitData implements SplitData {
@@ -41,52 +40,19 @@ public final class InMemorySplitData implements SplitData {
 
   @Override
   public ItemStream shuffled(long seed, int epoch) {
-    int[] order = new int[items];
-    for (int i = 0; i < items; i++) {
-      order[i] = i;
-    }
-    Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed, epoch)));
-    return new InMemoryItemStream(order);
+    return InMemoryItemStream.shuffled(items, this::add, seed, epoch);
   }
 
   @Override
   public ItemStream inOrder() {
-    return new InMemoryItemStream(null);
+    return InMemoryItemStream.inOrder(items, this::add);
   }
 
-  private final class InMemoryItemStream implements ItemStream {
-    private final int @org.jspecify.annotations.Nullable [] order;
-    private int position;
+  void add(Batch batch, int index) {
+    batch.add(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
+  }
 
-    InMemoryItemStream(int @org.jspecify.annotations.Nullable [] order) {
-      this.order = order;
-    }
-
-    @Override
-    public boolean next(Batch batch) {
-      batch.clear();
-      while (position < items && !batch.isFull()) {
-        int index = order == null ? position : order[position];
-        batch.add(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
-        position++;
-      }
-      return batch.items() > 0;
-    }
-
-    @Override
-    public long skip(long wanted) {
-      int skipped = (int) Math.min(wanted, items - position);
-      position += skipped;
-      return skipped;
-    }
-
-    @Override
-    public boolean rewind(long count) {
-      if (count > position) {
-        return false;
-      }
-      position -= (int) count;
-      return true;
-    }
+  int label(int index) {
+    return chunks.get(index / itemsPerChunk).label(index % itemsPerChunk);
   }
 }

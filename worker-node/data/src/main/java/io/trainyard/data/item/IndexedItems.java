@@ -25,7 +25,7 @@ public interface IndexedItems {
     return itemShape().size() * format().bytes() + texts().bytes();
   }
 
-  /** The number of classes; all labels are below it. */
+  /** The number of classes; 1 if the label is a number. */
   int classes();
 
   /**
@@ -35,6 +35,11 @@ public interface IndexedItems {
    */
   void read(long index, ByteBuffer into) throws IOException;
 
-  /** The label of an item, from 0. */
+  /** The label of an item: its class from 0, or the level of its number. */
   int label(long index) throws IOException;
+
+  /** The class of an item, from 0. */
+  default int classOf(long index) throws IOException {
+    return label(index);
+  }
 }

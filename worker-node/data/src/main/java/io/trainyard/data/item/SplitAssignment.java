@@ -2,12 +2,13 @@ package io.trainyard.data.item;
 
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
 /**
- * Assigns the items of a training set to splits: one in twelve to validation and, if there is no
- * separate test set, one in six of each class to the test. The result depends only on the order of
- * the items and their classes, so it is the same everywhere.
+ * The split of each item of a training set. The rules in this class take one in twelve for
+ * validation and, if there is no separate test set, one in six of each class for the test. They
+ * must not change, because the ids of MNIST and of other IDX datasets depend on them.
  */
 public final class SplitAssignment {
   private static final int VALIDATION_BLOCK = 12;
@@ -27,6 +28,17 @@ public final class SplitAssignment {
   @FunctionalInterface
   public interface Labels {
     int label(long index) throws IOException;
+  }
+
+  /** Asks for the split of each item once, in their order. */
+  public static SplitAssignment of(int items, IntFunction<Split> choice) {
+    SplitAssignment splits = new SplitAssignment(items);
+    for (int index = 0; index < items; index++) {
+      Split split = choice.apply(index);
+      splits.validation.set(index, split == Split.VALIDATION);
+      splits.test.set(index, split == Split.TEST);
+    }
+    return splits;
   }
 
   /** For a dataset with a separate test set. */

@@ -44,4 +44,9 @@ final class GreyscaleItemSource implements IndexedItems {
   public int label(long index) throws IOException {
     return coloured.label(index);
   }
+
+  @Override
+  public int classOf(long index) throws IOException {
+    return coloured.classOf(index);
+  }
 }

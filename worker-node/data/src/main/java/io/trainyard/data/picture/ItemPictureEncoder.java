@@ -23,14 +23,20 @@ public final class ItemPictureEncoder {
    * @return empty if the item is not a picture: rows x columns with one or three channels
    */
   public static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item) throws IOException {
+    return encodePng(shape, item, MAX_SIDE);
+  }
+
+  /** The same with another limit for the sides. */
+  public static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item, int maxSide)
+      throws IOException {
     if (shape.pictureChannels() == 0) {
       return Optional.empty();
     }
     RgbPixels pixels = pixels(shape, item);
     int longer = Math.max(pixels.rows(), pixels.columns());
-    if (longer > MAX_SIDE) {
-      int rows = Math.max(1, pixels.rows() * MAX_SIDE / longer);
-      int columns = Math.max(1, pixels.columns() * MAX_SIDE / longer);
+    if (longer > maxSide) {
+      int rows = Math.max(1, pixels.rows() * maxSide / longer);
+      int columns = Math.max(1, pixels.columns() * maxSide / longer);
       pixels = PictureScaling.resize(new Size(rows, columns), pixels);
     }
     ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -1,9 +1,12 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.LabelChoice;
 import io.trainyard.data.picture.folder.PictureArchive;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
@@ -31,7 +34,7 @@ public final class PictureDatasetReader {
   private final ItemStaging staging;
   private final PictureStaging pictures;
   private final Path folder;
-  private final int classLevel;
+  private LabelChoice label;
   private final DatasetFaults faults = new DatasetFaults();
   private final List<String> notes = new ArrayList<>();
 
@@ -39,7 +42,8 @@ public final class PictureDatasetReader {
     this.staging = staging;
     this.pictures = new PictureStaging(staging, options);
     this.folder = folder;
-    this.classLevel = options.classLevel();
+    this.label = options.label();
+    staging.classes().mergeSimilar(options.mergeClasses());
   }
 
   /**
@@ -58,8 +62,7 @@ public final class PictureDatasetReader {
       StagingLimits limits,
       HoldOut holdOut)
       throws IOException {
-    ItemStaging staging =
-        ItemStaging.open(folder, limits, test.isPresent() ? HoldOut.NONE : holdOut);
+    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     try {
       PictureDatasetReader reader = new PictureDatasetReader(staging, options, folder);
       reader.read(archive, false);
@@ -75,15 +78,20 @@ public final class PictureDatasetReader {
 
   private void read(DatasetFile file, boolean allTest) throws IOException {
     List<String> knownClasses = staging.classes().sortedNames();
-    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, classLevel)) {
+    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label)) {
       if (!allTest) {
         pictures.prepareFor(archive).ifPresent(notes::add);
+        archive.numberName().ifPresent(pictures::labelWithNumbers);
+        // The few labels of a test archive must not be judged on their own.
+        label = label.with(pictures.hasNumbers() ? LabelKind.NUMBER : LabelKind.CLASSES);
       }
-      notes.addAll(archive.forEach(picture -> read(picture, allTest)));
+      notes.addAll(
+          archive.forEach(picture -> read(picture, allTest, allTest ? file.name() + "/" : "")));
     }
   }
 
-  private void read(PictureArchive.Picture picture, boolean allTest) throws IOException {
+  private void read(PictureArchive.Picture picture, boolean allTest, String archiveName)
+      throws IOException {
     try {
       byte[] file = picture.unpack();
       if (!picture.path().hasEnding() && PictureDecoder.isUnknown(file)) {
@@ -92,7 +100,8 @@ public final class PictureDatasetReader {
       pictures.add(
           allTest ? TargetSplit.TEST : picture.place().split(),
           picture.place().className().orElseThrow(),
-          PictureDecoder.decode(file, pictures.preparation(), picture.pixelLimit()).pixels());
+          PictureDecoder.decode(file, pictures.preparation(), picture.pixelLimit()).pixels(),
+          ItemOrigin.ofFile(archiveName + picture.path().whole()));
     } catch (UnreadablePictureException e) {
       faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(e.getMessage())));
     }
@@ -110,7 +119,12 @@ public final class PictureDatasetReader {
                   + ".");
       throw DatasetErrors.withFaults(refusal, faults.count(), faults.count(), faults.first());
     }
-    List<String> warnings = DatasetCheck.check(staging, faults);
+    List<String> warnings = new ArrayList<>();
+    if (pictures.hasNumbers()) {
+      DatasetCheck.checkNumbers(staging, faults);
+    } else {
+      warnings.addAll(DatasetCheck.check(staging, faults));
+    }
     warnings.addAll(notes);
     return pictures.toDataset(faults, warnings);
   }

@@ -3,20 +3,30 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.split.FileArrangement;
+import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagedPool;
+import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +41,10 @@ final class PictureStaging {
   private final PictureOptions options;
   private @Nullable Size size;
   private @Nullable Integer white;
+
+  /** What the number is called that each picture has instead of a class. */
+  private @Nullable String numberName;
+
   private long scaled;
   private boolean coloured;
   private boolean lightOnDark = true;
@@ -58,11 +72,21 @@ final class PictureStaging {
     return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
   }
 
+  /** From here on, the names of classes are read as numbers. */
+  void labelWithNumbers(String name) {
+    numberName = name;
+  }
+
+  boolean hasNumbers() {
+    return numberName != null;
+  }
+
   PicturePreparation preparation() {
     return new PicturePreparation(FIT, white);
   }
 
-  void add(TargetSplit split, String className, RgbPixels picture) throws IOException {
+  void add(TargetSplit split, String className, RgbPixels picture, ItemOrigin origin)
+      throws IOException {
     Size own = new Size(picture.rows(), picture.columns());
     if (size == null) {
       size = ItemSizeChoice.choose(List.of(own), 1);
@@ -71,7 +95,17 @@ final class PictureStaging {
     RgbPixels item = PictureScaling.fit(FIT, size, picture);
     coloured |= item.isColoured();
     lightOnDark &= !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item));
-    staging.add(split, className, options.grey() ? item.grey() : item.rgb());
+    byte[] pixels = options.grey() ? item.grey() : item.rgb();
+    if (numberName == null) {
+      staging.add(split, className, pixels, origin);
+    } else {
+      ByteBuffer numbered = ByteBuffer.allocate(pixels.length + Double.BYTES).put(pixels);
+      staging.add(
+          split,
+          numberName,
+          numbered.putDouble(StagedNumberLabels.ofName(className)).array(),
+          origin);
+    }
   }
 
   ParsedDataset toDataset(DatasetFaults faults, List<String> warnings) throws IOException {
@@ -83,30 +117,70 @@ final class PictureStaging {
         options.grey()
             ? ItemShape.of(used.rows(), used.columns())
             : ItemShape.of(used.rows(), used.columns(), RgbPixels.CHANNELS);
-    IndexedItems training = withoutUnusedChannels(staging.training(shape, NumberFormat.BYTE));
+    boolean numbers = numberName != null;
+    StagedPool pool = staging.pool(shape.size() + (numbers ? Double.BYTES : 0), numbers);
+    SplitChoice choice = new SplitChoice(pool, staging.holdOut());
+    Arrangement arrangement = FileArrangement.of(staging, choice);
+    Splits splits =
+        numberName == null
+            ? withClasses(shape)
+            : withNumbers(numberName, shape, arrangement.splits());
+    if (numberName != null && splits.number() != null) {
+      warnings.addAll(StagedNumberLabels.warnings(numberName, splits.number()));
+    }
+    IndexedItems training = withoutUnusedChannels(splits.training());
     return new ParsedDataset(
         DatasetManifest.IMAGE_CLASSIFICATION,
         training,
-        staging.validation(shape, NumberFormat.BYTE).map(this::withoutUnusedChannels),
-        staging.test(shape, NumberFormat.BYTE).map(this::withoutUnusedChannels),
-        staging.balance(),
+        splits.validation().map(this::withoutUnusedChannels),
+        splits.test().map(this::withoutUnusedChannels),
+        choice.previewBalance(arrangement.splits()),
         List.of(),
         List.of(),
         faults.count(),
         faults.first(),
         warnings,
-        preparation(training),
+        preparation(training, splits.number()),
         List.of(),
+        arrangement,
         staging::close);
   }
 
+  private record Splits(
+      IndexedItems training,
+      Optional<IndexedItems> validation,
+      Optional<IndexedItems> test,
+      @Nullable NumberLabel number) {}
+
+  private Splits withClasses(ItemShape shape) throws IOException {
+    return new Splits(
+        staging.training(shape, NumberFormat.BYTE),
+        staging.validation(shape, NumberFormat.BYTE),
+        staging.test(shape, NumberFormat.BYTE),
+        null);
+  }
+
+  private Splits withNumbers(String name, ItemShape shape, SplitAssignment splits)
+      throws IOException {
+    int bytes = shape.size() + Double.BYTES;
+    StagedItems training = staging.trainingItems(bytes);
+    Optional<StagedItems> validation = staging.validationItems(bytes);
+    Optional<StagedItems> test = staging.testItems(bytes);
+    NumberLabel number = StagedNumberLabels.fit(name, training, splits, validation, test);
+    return new Splits(
+        new NumberedPictures(training, shape, number),
+        validation.map(items -> new NumberedPictures(items, shape, number)),
+        test.map(items -> new NumberedPictures(items, shape, number)),
+        number);
+  }
+
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */
-  private PicturePreparation preparation(IndexedItems items) {
+  private PicturePreparation preparation(IndexedItems items, @Nullable NumberLabel number) {
     PicturePreparation derived =
         PicturePreparationFinder.of(
             null, items.itemShape().dimensions(), staging.classes().sortedNames());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
-    return new PicturePreparation(drawings ? Fit.DRAWING : FIT, white);
+    return new PicturePreparation(drawings ? Fit.DRAWING : FIT, white, number);
   }
 
   private IndexedItems withoutUnusedChannels(IndexedItems items) {

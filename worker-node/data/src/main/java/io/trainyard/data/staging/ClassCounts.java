@@ -2,11 +2,13 @@ package io.trainyard.data.staging;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -61,11 +63,7 @@ public final class ClassCounts {
   /** Returns warnings for classes that cannot be both learned and tested. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    List<String> untrained = new ArrayList<>(names);
-    untrained.removeAll(trained());
-    if (!untrained.isEmpty()) {
-      warnings.add(ImportNote.CLASSES_ONLY_TESTED.sentence(Words.some(untrained, MAX_NAMED)));
-    }
+    onlyTested().map(DataWarning::sentence).ifPresent(warnings::add);
     List<String> single =
         IntStream.range(0, names.size())
             .filter(i -> training[i] == 1 && test[i] == 0)
@@ -78,6 +76,16 @@ public final class ClassCounts {
     }
     imbalance().ifPresent(warnings::add);
     return warnings;
+  }
+
+  Optional<DataWarning> onlyTested() {
+    List<String> untrained = new ArrayList<>(names);
+    untrained.removeAll(trained());
+    return untrained.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            DataWarning.of(
+                ImportNote.CLASSES_ONLY_TESTED, Map.of(), Words.some(untrained, MAX_NAMED)));
   }
 
   /** Returns a warning if some classes have far fewer items than the largest one. */

@@ -3,10 +3,12 @@ package io.trainyard.data.staging;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -24,14 +26,30 @@ public final class ClassNumbering {
           .thenComparing(Comparator.naturalOrder());
 
   private final Map<String, Integer> numbers = new LinkedHashMap<>();
+  private final Map<String, List<String>> spellings = new LinkedHashMap<>();
+  private boolean merging;
+
+  /** Whether later names that are {@linkplain #similarNames similar} count as the first of them. */
+  public void mergeSimilar(boolean merge) {
+    merging = merge;
+  }
 
   /**
-   * Returns the number of a class in the order of appearance.
+   * Returns the number of a class in the order of appearance. Names that differ only in how their
+   * characters are composed are one class.
    *
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if there are more than
    *     {@value #MAX_CLASSES} classes
    */
-  public int numberOf(String name) {
+  public int numberOf(String written) {
+    String name = Normalizer.normalize(written, Normalizer.Form.NFC);
+    if (merging) {
+      List<String> group = spellings.computeIfAbsent(key(name), unused -> new ArrayList<>());
+      if (!group.contains(name)) {
+        group.add(name);
+      }
+      name = group.get(0);
+    }
     Integer known = numbers.get(name);
     if (known != null) {
       return known;
@@ -60,6 +78,35 @@ public final class ClassNumbering {
     boolean allNumbers = names.stream().allMatch(ClassNumbering::isNumber);
     names.sort(allNumbers ? BY_SIZE : Comparator.naturalOrder());
     return names;
+  }
+
+  /**
+   * Returns groups such as "Cat / cat" of names that differ only in letter case or a final period.
+   * Single letters are left out, because a and A are two classes of handwriting.
+   */
+  public List<String> similarNames() {
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    for (String name : sortedNames()) {
+      groups.computeIfAbsent(key(name), unused -> new ArrayList<>()).add(name);
+    }
+    return joined(groups);
+  }
+
+  /** Returns the groups of names that have become one class. */
+  List<String> mergedNames() {
+    return joined(spellings);
+  }
+
+  private static String key(String name) {
+    String word = name.replaceFirst("\\.$", "");
+    return word.length() > 1 ? word.toLowerCase(Locale.ROOT) : word;
+  }
+
+  private static List<String> joined(Map<String, List<String>> groups) {
+    return groups.values().stream()
+        .filter(group -> group.size() > 1)
+        .map(group -> String.join(" / ", group))
+        .toList();
   }
 
   /** For each number by appearance, the class's final number. */

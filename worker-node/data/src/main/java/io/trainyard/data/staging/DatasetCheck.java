@@ -1,13 +1,19 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The checks that all formats share, made after all items have been read. */
 public final class DatasetCheck {
   /** Without a test set, one item in six is held out, so there must be at least six. */
   public static final int MIN_ITEMS_WITHOUT_TEST = 6;
+
+  private static final int MAX_NAMED = 5;
 
   private DatasetCheck() {}
 
@@ -16,6 +22,38 @@ public final class DatasetCheck {
    * pointless. Otherwise returns warnings, one sentence each.
    */
   public static List<String> check(ItemStaging staging, DatasetFaults faults) {
+    checkFaults(staging, faults);
+    ClassCounts balance = staging.balance();
+    balance.checkTrainable();
+    checkSize(staging, faults);
+    List<String> warnings = new ArrayList<>(balance.warnings());
+    List<String> similar = staging.classes().similarNames();
+    if (!similar.isEmpty()) {
+      warnings.add(ImportNote.SIMILAR_CLASSES.sentence(Words.some(similar, MAX_NAMED)));
+    }
+    List<String> merged = staging.classes().mergedNames();
+    if (!merged.isEmpty()) {
+      warnings.add(ImportNote.CLASSES_MERGED.sentence(Words.some(merged, MAX_NAMED)));
+    }
+    return warnings;
+  }
+
+  /** The same for items whose label is a number. */
+  public static void checkNumbers(ItemStaging staging, DatasetFaults faults) {
+    checkFaults(staging, faults);
+    checkSize(staging, faults);
+  }
+
+  /**
+   * Throws INVALID_DATASET if a split by time or by groups leaves only one class to learn.
+   * Otherwise warns of the classes that it leaves only in the test data.
+   */
+  public static Optional<DataWarning> checkSplit(ClassCounts balance) {
+    balance.checkTrainable();
+    return balance.onlyTested();
+  }
+
+  private static void checkFaults(ItemStaging staging, DatasetFaults faults) {
     if (faults.count() > staging.items()) {
       throw DatasetErrors.faultyItems(
           faults.count(),
@@ -23,9 +61,12 @@ public final class DatasetCheck {
           faults.first(),
           "More than half of the items are invalid. Are the options right?");
     }
-    ClassCounts balance = staging.balance();
-    balance.checkTrainable();
-    boolean withTest = balance.counts().stream().anyMatch(count -> count.test() > 0);
+  }
+
+  private static void checkSize(ItemStaging staging, DatasetFaults faults) {
+    boolean withTest =
+        staging.holdOut().share() > 0
+            || staging.balance().counts().stream().anyMatch(count -> count.test() > 0);
     if (!withTest && staging.items() < MIN_ITEMS_WITHOUT_TEST) {
       String remedy =
           "There are too few items to hold out a test set: add a test set or provide at least "
@@ -36,6 +77,5 @@ public final class DatasetCheck {
               .withReason(ReasonCode.TOO_FEW_ITEMS, MIN_ITEMS_WITHOUT_TEST)
           : DatasetErrors.faultyItems(faults.count(), staging.items(), faults.first(), remedy);
     }
-    return new ArrayList<>(balance.warnings());
   }
 }

@@ -1,23 +1,38 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.SeedMixer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Selects a share (0 to 1) of the items of each class as the test set. The choice depends only on
- * the seed, the class and how many of its items came before. The second item of a class is always
- * selected, so that each class is both learned and tested.
+ * What the user said about the items that are held out of the training.
+ *
+ * @param share of the test items, up to 1; 0 for the default
+ * @param kind null to keep equal items and groups together
  */
-public record HoldOut(double share, long seed) {
-  /** Holds out nothing here; test items are held out later, when the dataset is stored. */
+public record HoldOut(double share, long seed, @Nullable SplitKind kind) {
+  /** The user said nothing. */
   public static final HoldOut NONE = new HoldOut(0, 0);
 
+  public HoldOut(double share, long seed) {
+    this(share, seed, null);
+  }
+
+  public static HoldOut of(UploadOptions options) {
+    return new HoldOut(
+        Objects.requireNonNullElse(options.testShare(), 0.0), options.seed(), options.split());
+  }
+
   /**
-   * Selects one item of each block of {@code 1 / share} items.
+   * Selects one item of each block of {@code 1 / share} items of a class, without looking at other
+   * items. The second one is always selected, so that each class is both learned and tested.
    *
    * @param label number of the item's class
    * @param rank number of items of the same class before this one
    */
-  boolean isTest(int label, long rank) {
+  public boolean isTest(int label, long rank) {
     long block = (long) (rank * share);
     if (share == 0 || block == 0) {
       return share > 0 && rank == 1;

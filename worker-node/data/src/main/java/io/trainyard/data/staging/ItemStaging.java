@@ -3,13 +3,19 @@ package io.trainyard.data.staging;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.origin.OriginFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the items of an upload in a temporary file for each split. One thread writes. Closing it
@@ -26,10 +32,12 @@ public final class ItemStaging implements AutoCloseable {
   private final Map<TargetSplit, StagedItemFile> files;
   private final HoldOut holdOut;
   private final ClassNumbering classes = new ClassNumbering();
-  private final long[] seen = new long[ClassNumbering.MAX_CLASSES];
+  private final Path folder;
+  private @Nullable Path groupsFile;
 
-  private ItemStaging(Map<TargetSplit, StagedItemFile> files, HoldOut holdOut) {
+  private ItemStaging(Map<TargetSplit, StagedItemFile> files, Path folder, HoldOut holdOut) {
     this.files = files;
+    this.folder = folder;
     this.holdOut = holdOut;
   }
 
@@ -38,11 +46,11 @@ public final class ItemStaging implements AutoCloseable {
    *
    * @param folder where the files are created
    * @param limits for each of the files
-   * @param holdOut which training items become test items
+   * @param holdOut for the choice of splits, which follows the last item
    */
   public static ItemStaging open(Path folder, StagingLimits limits, HoldOut holdOut)
       throws IOException {
-    ItemStaging staging = new ItemStaging(new EnumMap<>(TargetSplit.class), holdOut);
+    ItemStaging staging = new ItemStaging(new EnumMap<>(TargetSplit.class), folder, holdOut);
     try {
       for (TargetSplit split : TargetSplit.values()) {
         staging.files.put(split, new StagedItemFile(folder, limits));
@@ -54,10 +62,36 @@ public final class ItemStaging implements AutoCloseable {
     }
   }
 
+  public void add(TargetSplit split, String className, byte[] item, ItemOrigin origin)
+      throws IOException {
+    add(split, className, item);
+    file(split).add(origin);
+  }
+
+  /** For a format whose items have no origins. */
   public void add(TargetSplit split, String className, byte[] item) throws IOException {
-    int label = classes.numberOf(className);
-    boolean heldOut = split == TargetSplit.TRAINING && holdOut.isTest(label, seen[label]++);
-    file(heldOut ? TargetSplit.TEST : split).add(label, item);
+    file(split).add(classes.numberOf(className), item);
+  }
+
+  public HoldOut holdOut() {
+    return holdOut;
+  }
+
+  /** Returns the items of all splits with their origins. No items can be added afterwards. */
+  public StagedPool pool(int itemBytes, boolean numberLabel) throws IOException {
+    List<StagedItems> items = new ArrayList<>();
+    List<OriginFile> origins = new ArrayList<>();
+    for (TargetSplit split : TargetSplit.values()) {
+      items.add(file(split).items(itemBytes, classes.sortedPositions()));
+      origins.add(file(split).origins());
+    }
+    return new StagedPool(items, origins, classes.sortedNames(), numberLabel);
+  }
+
+  /** Puts the groups of the pool's items on the disk, where they wait for the packing. */
+  public StagedGroups keep(int[] groups, boolean byTime) throws IOException {
+    groupsFile = Files.createTempFile(folder, "groups-", ".staged");
+    return StagedGroups.write(groupsFile, groups, byTime);
   }
 
   public long items() {
@@ -130,6 +164,9 @@ public final class ItemStaging implements AutoCloseable {
       } catch (IOException e) {
         failure = e;
       }
+    }
+    if (groupsFile != null) {
+      Files.deleteIfExists(groupsFile);
     }
     if (failure != null) {
       throw failure;

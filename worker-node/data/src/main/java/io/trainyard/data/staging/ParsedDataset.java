@@ -1,6 +1,8 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
@@ -10,6 +12,7 @@ import io.trainyard.data.item.IndexedItems;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param rows the first rows of a table as text; empty for pictures
  * @param faultCount number of invalid items, which were left out
  * @param firstFaults the first invalid items
- * @param warnings problems that do not prevent training, one sentence each
+ * @param warnings problems that do not prevent training, one sentence each; those of the
+ *     arrangement are added
  * @param preparation how an item is made from a row or a picture; null for IDX files
  * @param tableColumns all columns of a table and what becomes of them; empty for pictures
  */
@@ -39,6 +43,7 @@ public record ParsedDataset(
     List<String> warnings,
     @Nullable Preparation preparation,
     List<ColumnPreview> tableColumns,
+    Arrangement arrangement,
     StagedFiles stagedFiles)
     implements AutoCloseable {
 
@@ -52,7 +57,10 @@ public record ParsedDataset(
     features = List.copyOf(features);
     rows = List.copyOf(rows);
     firstFaults = List.copyOf(firstFaults);
-    warnings = List.copyOf(warnings);
+    warnings =
+        Stream.concat(warnings.stream(), arrangement.warnings().stream().map(DataWarning::sentence))
+            .distinct()
+            .toList();
     tableColumns = List.copyOf(tableColumns);
   }
 
@@ -69,6 +77,7 @@ public record ParsedDataset(
       List<String> warnings,
       @Nullable Preparation preparation,
       List<ColumnPreview> tableColumns,
+      Arrangement arrangement,
       StagedFiles stagedFiles) {
     this(
         kind,
@@ -83,6 +92,7 @@ public record ParsedDataset(
         warnings,
         preparation,
         tableColumns,
+        arrangement,
         stagedFiles);
   }
 
@@ -94,11 +104,14 @@ public record ParsedDataset(
   }
 
   public long items() {
-    return training.items() + validation.map(IndexedItems::items).orElse(0L) + testItems();
+    return training.items()
+        + validation.map(IndexedItems::items).orElse(0L)
+        + test.map(IndexedItems::items).orElse(0L);
   }
 
+  /** The items of a given test set, or those of a share that the user asked for. */
   public long testItems() {
-    return test.map(IndexedItems::items).orElse(0L);
+    return balance.counts().stream().mapToLong(ClassCount::test).sum();
   }
 
   @Override

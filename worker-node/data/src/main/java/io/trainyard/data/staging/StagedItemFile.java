@@ -1,5 +1,7 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.origin.OriginFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,15 +22,18 @@ final class StagedItemFile implements AutoCloseable {
   private final Path file;
   private final StagingLimits limits;
   private final OutputStream out;
+  private final OriginFile origins;
   private final long[] counts = new long[ClassNumbering.MAX_CLASSES];
   private @Nullable FileChannel reading;
   private short[] labels = new short[1024];
   private int items;
   private long bytes;
+  private long originBytes;
 
   StagedItemFile(Path folder, StagingLimits limits) throws IOException {
     this.file = Files.createTempFile(folder, "items-", ".staged");
     this.limits = limits;
+    this.origins = new OriginFile(folder);
     this.out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER);
   }
 
@@ -49,6 +54,19 @@ final class StagedItemFile implements AutoCloseable {
     }
     labels[items++] = (short) label;
     counts[label]++;
+  }
+
+  /** Adds the origin of the last item. */
+  void add(ItemOrigin origin) throws IOException {
+    long before = originBytes;
+    originBytes += origins.add(origin);
+    limits.check(before, originBytes);
+  }
+
+  /** Finishes writing the origins. */
+  OriginFile origins() throws IOException {
+    origins.finish();
+    return origins;
   }
 
   long items() {
@@ -75,7 +93,7 @@ final class StagedItemFile implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try {
+    try (origins) {
       out.close();
       if (reading != null) {
         reading.close();

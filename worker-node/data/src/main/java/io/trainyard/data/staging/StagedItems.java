@@ -30,6 +30,10 @@ public final class StagedItems {
     return labels.length;
   }
 
+  public int itemBytes() {
+    return itemBytes;
+  }
+
   public int classes() {
     return sortedPositions.length;
   }
@@ -47,6 +51,13 @@ public final class StagedItems {
     int end = into.limit();
     fill(index * itemBytes, into.limit(into.position() + itemBytes));
     into.limit(end);
+  }
+
+  /** Reads only the last eight bytes of an item. */
+  public double lastDouble(long index) throws IOException {
+    ByteBuffer last = ByteBuffer.allocate(Double.BYTES);
+    fill((index + 1) * itemBytes - Double.BYTES, last);
+    return last.getDouble(0);
   }
 
   private void fill(long position, ByteBuffer into) throws IOException {

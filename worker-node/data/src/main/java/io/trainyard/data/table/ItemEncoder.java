@@ -13,6 +13,9 @@ import java.util.List;
  * share it, so that the same row gives the same numbers. Thread-safe.
  */
 final class ItemEncoder {
+  /** In deviations from the mean. The sums of a network could overflow for larger numbers. */
+  static final double FARTHEST = 1e12;
+
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final double[] fills;
@@ -50,7 +53,8 @@ final class ItemEncoder {
       double value = Double.isNaN(values[i]) ? fills[i] : values[i];
       if (input instanceof NumberInput number) {
         // The mean is subtracted before the number loses precision.
-        item[at] = (float) ((value - number.mean()) / number.deviation());
+        double standardised = (value - number.mean()) / number.deviation();
+        item[at] = (float) Math.max(-FARTHEST, Math.min(FARTHEST, standardised));
       } else if (value >= 0) {
         item[at + (int) value] = 1;
       }

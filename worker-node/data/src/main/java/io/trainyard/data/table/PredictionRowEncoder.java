@@ -17,12 +17,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
 public final class PredictionRowEncoder {
+
+  /** A number that is more deviations than this from its column's mean counts as missing. */
+  public static final double FARTHEST = ItemEncoder.FARTHEST;
+
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final List<String> names;
@@ -30,6 +35,7 @@ public final class PredictionRowEncoder {
   private final ItemEncoder encoder;
   private final List<String> meanings;
   private final PredictionRowNotes notes = new PredictionRowNotes();
+  private PredictionRowNotes lastRow = new PredictionRowNotes();
 
   /** Encodes rows whose cells are written like those of the training data. */
   public PredictionRowEncoder(TablePreparation preparation) {
@@ -85,11 +91,15 @@ public final class PredictionRowEncoder {
    *     ignored.
    */
   public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
+    lastRow = new PredictionRowNotes();
     @Nullable Object[] cells = cells(row);
     double[] values = new double[inputs.size()];
     for (int i = 0; i < values.length; i++) {
       Object cell = cells[i];
-      values[i] = cell == null ? Double.NaN : value(i, cell);
+      values[i] = cell == null ? Double.NaN : usable(inputs.get(i), cell, value(i, cell));
+      if (Double.isNaN(values[i])) {
+        lastRow.addFilled(inputs.get(i));
+      }
     }
     List<String> cutTexts =
         IntStream.range(0, texts.size())
@@ -109,7 +119,8 @@ public final class PredictionRowEncoder {
         folded = folded == null ? fold(row) : folded;
         cells[i] = folded.get(name.toLowerCase(Locale.ROOT));
         if (i < inputs.size() && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
-          notes.addMissing(inputs.get(i));
+          InputColumn input = inputs.get(i);
+          note(all -> all.addMissing(input));
         }
       }
     }
@@ -119,7 +130,7 @@ public final class PredictionRowEncoder {
   private String text(TextColumn column, @Nullable Object cell) {
     String text = cell == null ? "" : TextCells.of(written(cell));
     String cut = TextSlots.cut(text, column.bytes());
-    notes.checkText(column, text, cut);
+    note(all -> all.checkText(column, text, cut));
     return cut;
   }
 
@@ -133,10 +144,20 @@ public final class PredictionRowEncoder {
     return folded;
   }
 
+  /** A number that no network can compute with counts as missing. */
+  private double usable(InputColumn input, Object cell, double value) {
+    if (input instanceof NumberInput number
+        && Math.abs(value - number.mean()) > FARTHEST * number.deviation()) {
+      note(all -> all.addUnknown(input, CellText.of(cell.toString())));
+      return Double.NaN;
+    }
+    return value;
+  }
+
   private double value(int input, Object cell) {
     boolean number = inputs.get(input) instanceof NumberInput;
     if (number && cell instanceof Number known) {
-      notes.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
+      note(all -> all.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), ""));
       return number((NumberInput) inputs.get(input), known.doubleValue());
     }
     if (number && cell instanceof Boolean truth) {
@@ -146,9 +167,9 @@ public final class PredictionRowEncoder {
     CellText parsed = CellText.of(text);
     double value = parsers.get(input).parse(parsed);
     if (number ? Double.isNaN(value) : value == CategoryCells.OTHER) {
-      notes.addUnknown(inputs.get(input), parsed);
+      note(all -> all.addUnknown(inputs.get(input), parsed));
     } else if (inputs.get(input) instanceof NumberInput known) {
-      notes.checkPercentage(known, value, text);
+      note(all -> all.checkPercentage(known, value, text));
     }
     return value;
   }
@@ -166,6 +187,16 @@ public final class PredictionRowEncoder {
     double seconds =
         date ? CellParser.of(input.syntax()).parse(ValueText.of(value, null)) : Double.NaN;
     return Double.isNaN(seconds) ? value : seconds;
+  }
+
+  private void note(Consumer<PredictionRowNotes> note) {
+    note.accept(notes);
+    note.accept(lastRow);
+  }
+
+  /** The cells of the row encoded last that were unreadable or filled, one sentence each. */
+  public List<String> notesOfLastRow() {
+    return lastRow.sentences();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Collects what is unusual about encoded rows. All cells of a column with the same fault are one
@@ -26,8 +28,12 @@ final class PredictionRowNotes {
   private static final int MISSING_NAMED = 10;
   private static final String PERCENT = "%";
 
+  /** A gap, but one that nobody has left on purpose. */
+  private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
+
   private final Map<String, Cells> missing = new LinkedHashMap<>();
   private final Map<String, Cells> unknown = new LinkedHashMap<>();
+  private final Map<String, Cells> filled = new LinkedHashMap<>();
   private final Map<String, Cells> shares = new LinkedHashMap<>();
 
   private final Map<String, Long> textNotes = new LinkedHashMap<>();
@@ -51,8 +57,15 @@ final class PredictionRowNotes {
   /** Adds a note unless the text says that the value is missing. */
   void addUnknown(InputColumn input, CharSequence text) {
     CellKind kind = CellKind.of(text);
-    if (kind != CellKind.EMPTY && kind != CellKind.GAP) {
+    if ((kind != CellKind.EMPTY && kind != CellKind.GAP) || INFINITY.matcher(text).matches()) {
       add(unknown, input, text);
+    }
+  }
+
+  /** Notes a gap, unless another note about its column says already that it was filled. */
+  void addFilled(InputColumn input) {
+    if (!missing.containsKey(input.name()) && !unknown.containsKey(input.name())) {
+      add(filled, input, "");
     }
   }
 
@@ -67,13 +80,10 @@ final class PredictionRowNotes {
   /** Notes a text that is empty or was cut. */
   void checkText(TextColumn column, String text, String cut) {
     if (text.isEmpty()) {
-      textNotes.merge("Column %s has no text".formatted(column.name()), 1L, Long::sum);
+      textNotes.merge(ImportNote.CELL_WITHOUT_TEXT.sentence(column.name()), 1L, Long::sum);
     } else if (cut.length() < text.length()) {
       textNotes.merge(
-          "Of a long text in column %s, only the first %d bytes are read"
-              .formatted(column.name(), column.bytes()),
-          1L,
-          Long::sum);
+          ImportNote.CELL_TEXT_CUT.sentence(column.name(), column.bytes()), 1L, Long::sum);
     }
   }
 
@@ -89,11 +99,12 @@ final class PredictionRowNotes {
           "There are no columns %s; typical values are used instead."
               .formatted(Words.some(List.copyOf(missing.keySet()), MISSING_NAMED)));
     } else {
-      missing.values().forEach(cells -> sentences.add(missing(cells) + rows(cells.count)));
+      missing.values().forEach(cells -> sentences.add(counted(missing(cells), cells.count)));
     }
     unknown.values().forEach(cells -> sentences.add(unknown(cells)));
-    shares.values().forEach(cells -> sentences.add(share(cells) + rows(cells.count)));
-    textNotes.forEach((note, count) -> sentences.add(note + rows(count)));
+    filled.values().forEach(cells -> sentences.add(counted(filled(cells), cells.count)));
+    shares.values().forEach(cells -> sentences.add(counted(share(cells), cells.count)));
+    textNotes.forEach((note, count) -> sentences.add(counted(note, count)));
     int more = sentences.size() - MAX_NOTES;
     if (more <= 1) {
       return sentences;
@@ -103,17 +114,23 @@ final class PredictionRowNotes {
     return first;
   }
 
-  private static String rows(long count) {
-    return count > 1 ? " (" + count + " rows)." : ".";
+  private static String counted(String sentence, long rows) {
+    return rows > 1
+        ? sentence.substring(0, sentence.length() - 1) + " (" + rows + " rows)."
+        : sentence;
   }
 
   private static String missing(Cells cells) {
-    return "There is no column %s; %s is used instead"
+    return "There is no column %s; %s is used instead."
         .formatted(cells.input.name(), fill(cells.input));
   }
 
+  private static String filled(Cells cells) {
+    return ImportNote.CELL_FILLED.sentence(cells.input.name(), fill(cells.input));
+  }
+
   private static String share(Cells cells) {
-    return "Column %s was learned in percent, so 0.1 without a percent sign means 0.1 %%, not 10 %%"
+    return "Column %s was learned in percent, so 0.1 without a percent sign means 0.1 %%, not 10 %%."
         .formatted(cells.input.name());
   }
 
@@ -122,13 +139,12 @@ final class PredictionRowNotes {
     if (cells.input instanceof NumberInput number) {
       NumericColumnFormat syntax = number.syntax();
       return cells.count == 1
-          ? "Column %s has \"%s\" instead of %s; %s is used instead."
-              .formatted(name, cells.first, one(syntax), fill(number))
+          ? ImportNote.CELL_UNREADABLE.sentence(name, cells.first, one(syntax), fill(number))
           : "Column %s has %d cells that are %s, such as \"%s\"; %s is used instead."
               .formatted(name, cells.count, none(syntax), cells.first, fill(number));
     }
     return cells.count == 1
-        ? "Column %s has \"%s\", which the training data did not have.".formatted(name, cells.first)
+        ? ImportNote.CELL_UNKNOWN.sentence(name, cells.first)
         : "Column %s has %d cells with words that the training data did not have, such as \"%s\"."
             .formatted(name, cells.count, cells.first);
   }

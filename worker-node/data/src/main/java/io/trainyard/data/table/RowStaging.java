@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
@@ -15,27 +16,27 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stages the rows of a table, each as one double for every input, followed by its texts. Rows
- * without a class are left out and counted. Not thread-safe.
+ * Stages the rows of a table, each as one double for every input, followed by its texts and a label
+ * that is a number. Rows without a class are left out and counted. Not thread-safe.
  */
 final class RowStaging {
   private static final int SAMPLES = 20;
   private static final int SAMPLE_CELLS = 20_000;
 
-  private final TableClasses classes;
   private final ItemStaging staging;
   private final DatasetFaults faults;
   private final StagedTexts texts;
   private final List<ItemSample> samples = new ArrayList<>();
   private long withoutClass;
 
-  RowStaging(TableClasses classes, ItemStaging staging, DatasetFaults faults, StagedTexts texts) {
+  RowStaging(ItemStaging staging, DatasetFaults faults, StagedTexts texts) {
     this.texts = texts;
-    this.classes = classes;
+
     this.staging = staging;
     this.faults = faults;
   }
@@ -60,7 +61,9 @@ final class RowStaging {
       ImportCellReader inputs,
       int[] textColumns,
       int classColumn,
-      TargetSplit split)
+      LabelCells labels,
+      TargetSplit split,
+      Function<Row, ItemOrigin> origins)
       throws IOException {
     String file = table.text().name();
     String className = table.layout().names().get(classColumn);
@@ -70,20 +73,27 @@ final class RowStaging {
             faults.add(
                 DatasetFault.ofLine(
                     file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
-    ByteBuffer item = ByteBuffer.allocate(inputs.size() * Double.BYTES + texts.bytes());
+    ByteBuffer item =
+        ByteBuffer.allocate(
+            inputs.size() * Double.BYTES + texts.bytes() + LabelCells.bytes(labels.isNumber()));
     try (DataRows rows = table.rows(ragged)) {
       Row row = new Row();
       while (rows.read(row)) {
-        String name = classes.name(row.cell(classColumn));
+        String name = labels.name(row.cell(classColumn));
         if (name == null) {
           withoutClass++;
-        } else if (ClassNumbering.isValidName(name)) {
+        } else if (labels.isNumber() || ClassNumbering.isValidName(name)) {
           List<String> cells =
               IntStream.of(textColumns).mapToObj(column -> cell(row, column)).toList();
           inputs.read(row, item.clear());
           texts.write(cells, item);
-          staging.add(split, name, item.array());
-          addSample(row, inputs, cells, name);
+          labels.write(row.cell(classColumn), item);
+          staging.add(split, name, item.array(), origins.apply(row));
+          addSample(
+              row,
+              inputs,
+              cells,
+              labels.isNumber() ? Words.printable(cell(row, classColumn)) : name);
         } else {
           faults.add(
               DatasetFault.ofLine(

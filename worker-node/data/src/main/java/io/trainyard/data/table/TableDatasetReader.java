@@ -3,10 +3,14 @@ package io.trainyard.data.table;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
@@ -20,6 +24,8 @@ import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.leak.TableArrangement;
+import io.trainyard.data.table.leak.TableScan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +33,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -69,8 +76,8 @@ public final class TableDatasetReader {
       StagingLimits limits,
       HoldOut holdOut)
       throws IOException {
-    ItemStaging staging =
-        ItemStaging.open(folder, limits, test.isPresent() ? HoldOut.NONE : holdOut);
+    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
+    staging.classes().mergeSimilar(options.mergesClasses());
     try {
       return new TableDatasetReader(options, folder, staging).read(table, test);
     } catch (IOException | RuntimeException e) {
@@ -86,8 +93,8 @@ public final class TableDatasetReader {
         throw DatasetErrors.invalidOption("delimiter", file.name() + ONE_COLUMN)
             .withReason(ReasonCode.ONE_COLUMN, file.name());
       }
-      List<TableColumn> columns =
-          ColumnDetection.understand(table.layout(), table.profiles(), options);
+      TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
+      List<TableColumn> columns = arranging.columns();
       List<TableColumn> inputs = inputs(columns);
       List<TableColumn> textColumns = columns.stream().filter(TableColumn::text).toList();
       StagedTexts texts =
@@ -95,10 +102,16 @@ public final class TableDatasetReader {
               textColumns.stream().map(TableColumn::name).toList(),
               new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
       TableColumn classes = classColumn(columns);
-      RowStaging rows = new RowStaging(new TableClasses(classes.words()), staging, faults, texts);
+      RowStaging rows = new RowStaging(staging, faults, texts);
       int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
       rows.addAll(
-          table, ImportCellReader.of(inputs), textPositions, classes.index(), TargetSplit.TRAINING);
+          table,
+          ImportCellReader.of(inputs),
+          textPositions,
+          classes.index(),
+          new LabelCells(classes, classes.syntax()),
+          TargetSplit.TRAINING,
+          arranging.recorder(table.layout(), test.isPresent() ? file.name() : ""));
       if (test.isPresent()) {
         try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
           List<TableColumn> needed = new ArrayList<>(inputs);
@@ -108,17 +121,55 @@ public final class TableDatasetReader {
           ImportCellReader cells =
               ImportCellReader.in(other, inputs, Arrays.copyOf(found, inputs.size()));
           int last = found.length - 1;
+          NumericColumnFormat syntax = classes.syntax();
           rows.addAll(
               other,
               cells,
               Arrays.copyOfRange(found, inputs.size(), last),
               found[last],
-              TargetSplit.TEST);
+              new LabelCells(
+                  classes,
+                  syntax == null
+                      ? null
+                      : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax)),
+              TargetSplit.TEST,
+              arranging.recorder(other.layout(), test.get().name()));
         }
       }
-      List<String> warnings = TableWarnings.of(table, columns, options, rows.withoutClass());
-      return toDataset(table, columns, texts, rows.samples(), warnings);
+      List<String> warnings =
+          TableWarnings.of(table, columns, withLabelOf(table), rows.withoutClass());
+      return toDataset(table, arranging, texts, rows.samples(), warnings);
     }
+  }
+
+  private TableScan scan(ProfiledTable table) {
+    List<TableColumn> columns =
+        ColumnDetection.understand(table.layout(), table.profiles(), withLabelOf(table));
+    TableColumn label = classColumn(columns);
+    LabelCells labels = new LabelCells(label, label.syntax());
+    // Staging reports the ragged rows.
+    return new TableScan(
+        table.text().name(),
+        table.layout(),
+        columns,
+        options,
+        () -> table.rows((line, cells) -> {}),
+        row -> labels.value(row.cell(label.index())));
+  }
+
+  /** Some formats say that their last column is the label. */
+  private UploadOptions withLabelOf(ProfiledTable table) {
+    if (!table.text().hasLabelLast()
+        || options.label() != null
+        || options.columnUses().containsValue(ColumnUse.CLASS)) {
+      return options;
+    }
+    Map<String, String> fields = options.fields();
+    fields.put("label", table.layout().names().get(table.layout().width() - 1));
+    if (options.predict() == null && table.text().hasClassesLast()) {
+      fields.put("predict", "classes");
+    }
+    return UploadOptions.of(fields);
   }
 
   /** The columns that become numbers. */
@@ -152,32 +203,52 @@ public final class TableDatasetReader {
 
   private ParsedDataset toDataset(
       ProfiledTable table,
-      List<TableColumn> columns,
+      TableArrangement arranging,
       StagedTexts texts,
       List<ItemSample> samples,
       List<String> warnings)
       throws IOException {
+    List<TableColumn> columns = arranging.columns();
     List<String> all = new ArrayList<>(warnings);
     all.addAll(texts.warnings());
-    all.addAll(DatasetCheck.check(staging, faults));
+    TableColumn label = classColumn(columns);
+    if (label.isNumberLabel()) {
+      DatasetCheck.checkNumbers(staging, faults);
+    } else {
+      all.addAll(DatasetCheck.check(staging, faults));
+    }
     List<TableColumn> inputs = inputs(columns);
-    int rowBytes = inputs.size() * Double.BYTES + texts.bytes();
+    int rowBytes =
+        inputs.size() * Double.BYTES + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
     StagedItems training = staging.trainingItems(rowBytes);
     Optional<StagedItems> test = staging.testItems(rowBytes);
+    SplitChoice choice =
+        new SplitChoice(staging.pool(rowBytes, label.isNumberLabel()), staging.holdOut());
+    Arrangement arrangement = arranging.arrange(staging, choice, inputs);
+    NumberLabel number =
+        label.isNumberLabel()
+            ? StagedNumberLabels.fit(
+                label.name(), training, arrangement.splits(), Optional.empty(), test)
+            : null;
+    if (number != null) {
+      all.addAll(StagedNumberLabels.warnings(label.name(), number));
+    }
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(training, test.isPresent(), inputs, example(samples), texts),
+            TrainingStatistics.inputs(
+                training, arrangement.splits(), inputs, example(samples), texts),
             table.layout().names(),
             table.layout().header(),
-            classColumn(columns).name(),
+            label.name(),
             table.delimiter(),
-            texts.columns());
+            texts.columns(),
+            number);
     CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,
         new TableItemSource(training, trained),
         test.map(items -> new TableItemSource(items, trained)),
-        staging.balance(),
+        choice.previewBalance(arrangement.splits()),
         preparation.features(),
         samples,
         faults.count(),
@@ -185,6 +256,7 @@ public final class TableDatasetReader {
         all,
         preparation,
         columns.stream().map(ColumnPreviews::of).toList(),
+        arrangement,
         staging::close);
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
@@ -53,7 +54,7 @@ final class TableItemSource implements IndexedItems {
   @Override
   public void read(long index, ByteBuffer into) throws IOException {
     int numberBytes = encoder.inputs() * Double.BYTES;
-    ByteBuffer row = ByteBuffer.allocate(numberBytes + texts.bytes());
+    ByteBuffer row = ByteBuffer.allocate(rows.itemBytes());
     rows.read(index, row);
     double[] values = new double[encoder.inputs()];
     row.flip().asDoubleBuffer().get(values);
@@ -61,11 +62,19 @@ final class TableItemSource implements IndexedItems {
     for (float number : encoder.encode(inputs.withFinalPositions(values), cutTexts)) {
       into.putFloat(number);
     }
-    into.put(row.position(numberBytes));
+    into.put(row.slice(numberBytes, texts.bytes()));
   }
 
   @Override
-  public int label(long index) {
+  public int label(long index) throws IOException {
+    NumberLabel number = inputs.preparation().numberLabel();
+    return number == null
+        ? rows.label(index)
+        : number.levels().levelOf(StagedNumberLabels.value(rows, index));
+  }
+
+  @Override
+  public int classOf(long index) {
     return rows.label(index);
   }
 }

@@ -1,12 +1,16 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ProfiledTable.LayoutSource;
+import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ListingColumns;
+import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
 import io.trainyard.data.table.file.Row;
@@ -90,7 +94,8 @@ public final class TableRows implements Closeable {
               .formatted(learned.get(0)));
     }
     List<String> names = new ArrayList<>();
-    List<String> meanings = new ArrayList<>(TableWarnings.skippedLines(table.skippedBelowHeader()));
+    List<String> meanings = new ArrayList<>(table.text().warnings());
+    meanings.addAll(TableWarnings.skippedLines(table.skippedBelowHeader()));
     @Nullable NumericColumnFormat[] syntaxes = trained.syntaxes(table, found);
     for (int i = 0; i < found.length; i++) {
       int column = found[i];
@@ -109,12 +114,20 @@ public final class TableRows implements Closeable {
     return new PredictionRowEncoder(preparation, names, syntaxes, meanings);
   }
 
-  /** The positions of the columns that a model reads as text. */
-  public int[] textColumns(TablePreparation preparation) {
-    return IntStream.of(new TrainedColumnMatcher(preparation).find(table.layout()))
-        .skip(preparation.inputs().size())
-        .filter(column -> column >= 0)
-        .toArray();
+  /** The names of the columns with numbers, except ids. */
+  public List<String> numberColumns() {
+    return new ListingColumns(table.layout(), table.profiles()).numbers();
+  }
+
+  /**
+   * Returns how to read a column as a label that is a number; empty if it has classes.
+   *
+   * @param kind null for what the cells suggest
+   */
+  public Optional<CellParser> numberLabel(String column, @Nullable LabelKind kind) {
+    TableColumn label = new ListingColumns(table.layout(), table.profiles()).label(column, kind);
+    return Optional.ofNullable(label.syntax())
+        .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers()));
   }
 
   /** Returns the next row as texts by column name, or empty after the last one. */

@@ -26,7 +26,16 @@ final class TableWarnings {
     if (gap > 0) {
       warnings.add(ImportNote.EMPTY_COLUMN.sentence(gap));
     }
-    if (withoutClass > 0) {
+    TableColumn label =
+        columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
+    if (options.predict() == null) {
+      boolean named =
+          options.label() != null || options.columnUses().containsValue(ColumnUse.CLASS);
+      warnings.addAll(ColumnWarnings.ofLabel(columns, label, !named));
+    }
+    if (withoutClass > 0 && label.isNumberLabel()) {
+      warnings.add(ImportNote.ROWS_WITHOUT_NUMBER.sentence(label.name(), withoutClass));
+    } else if (withoutClass > 0) {
       warnings.add(
           withoutClass == 1
               ? ImportNote.ROW_WITHOUT_CLASS.sentence()

@@ -6,11 +6,17 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.folder.ArchivePath;
 import io.trainyard.data.picture.folder.TextArchive;
+import io.trainyard.data.split.FileArrangement;
+import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
@@ -44,9 +50,14 @@ import org.jspecify.annotations.Nullable;
 public final class TextFolderReader {
   private static final String TEXT = "text";
   private static final String CLASS = "class";
+  private static final String NUMBER = "number";
   private static final int SAMPLES = 20;
 
   private final ItemStaging staging;
+
+  /** Whether the names of the folders are numbers to predict. */
+  private final boolean numbers;
+
   private final StagedTexts texts;
   private final DatasetFaults faults = new DatasetFaults();
   private final List<String> notes = new ArrayList<>();
@@ -54,7 +65,9 @@ public final class TextFolderReader {
   private final Set<String> sampledClasses = new HashSet<>();
   private @Nullable String firstDoubt;
 
-  private TextFolderReader(ItemStaging staging, int width) {
+  private TextFolderReader(ItemStaging staging, int width, UploadOptions options) {
+    this.numbers = options.predict() == LabelKind.NUMBER;
+    staging.classes().mergeSimilar(options.mergesClasses());
     this.staging = staging;
     this.texts = new StagedTexts(List.of(TEXT), new TextSlots(List.of(width)));
   }
@@ -71,18 +84,18 @@ public final class TextFolderReader {
   public static ParsedDataset read(
       DatasetFile archive,
       Optional<DatasetFile> test,
+      UploadOptions options,
       Path folder,
       StagingLimits limits,
       HoldOut holdOut)
       throws IOException {
     int width = width(archive);
-    ItemStaging staging =
-        ItemStaging.open(folder, limits, test.isPresent() ? HoldOut.NONE : holdOut);
+    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     try {
-      TextFolderReader reader = new TextFolderReader(staging, width);
-      reader.addAll(archive, UnaryOperator.identity());
+      TextFolderReader reader = new TextFolderReader(staging, width, options);
+      reader.addAll(archive, "", UnaryOperator.identity());
       if (test.isPresent()) {
-        reader.addAll(test.get(), split -> TargetSplit.TEST);
+        reader.addAll(test.get(), test.get().name() + "/", split -> TargetSplit.TEST);
       }
       return reader.toDataset();
     } catch (IOException | RuntimeException e) {
@@ -121,52 +134,77 @@ public final class TextFolderReader {
     return Optional.empty();
   }
 
-  private void addAll(DatasetFile file, UnaryOperator<TargetSplit> target) throws IOException {
+  private void addAll(DatasetFile file, String archiveName, UnaryOperator<TargetSplit> target)
+      throws IOException {
     try (TextArchive archive = TextArchive.open(file, staging.classes().sortedNames())) {
       archive
           .forEach(
               (path, split, className, content) -> {
                 Optional<TextFile> text = unpack(path, content, faults);
                 if (text.isPresent()) {
-                  add(text.get(), target.apply(split), className);
+                  add(
+                      text.get(),
+                      target.apply(split),
+                      className,
+                      ItemOrigin.ofFile(archiveName + path.whole()));
                 }
               })
           .ifPresent(notes::add);
     }
   }
 
-  private void add(TextFile file, TargetSplit split, String className) throws IOException {
-    ByteBuffer item = ByteBuffer.allocate(texts.bytes());
+  private void add(TextFile file, TargetSplit split, String className, ItemOrigin origin)
+      throws IOException {
+    ByteBuffer item = ByteBuffer.allocate(itemBytes());
     texts.write(List.of(file.text()), item);
-    staging.add(split, className, item.array());
+    if (numbers) {
+      item.putDouble(texts.bytes(), StagedNumberLabels.ofName(className));
+    }
+    staging.add(split, numbers ? NUMBER : className, item.array(), origin);
     firstDoubt = firstDoubt == null ? file.doubt() : firstDoubt;
     if (samples.size() < SAMPLES && sampledClasses.add(className)) {
       samples.add(ItemSample.row(className, List.of(TextCells.shown(TextCells.of(file.text())))));
     }
   }
 
+  private int itemBytes() {
+    return texts.bytes() + LabelCells.bytes(numbers);
+  }
+
   private ParsedDataset toDataset() throws IOException {
-    List<String> warnings = DatasetCheck.check(staging, faults);
+    List<String> warnings = new ArrayList<>();
+    if (numbers) {
+      DatasetCheck.checkNumbers(staging, faults);
+    } else {
+      warnings.addAll(DatasetCheck.check(staging, faults));
+    }
     warnings.addAll(notes);
     Optional.ofNullable(firstDoubt).ifPresent(warnings::add);
     warnings.addAll(texts.warnings());
-    StagedItems training = staging.trainingItems(texts.bytes());
-    Optional<StagedItems> test = staging.testItems(texts.bytes());
+    StagedItems training = staging.trainingItems(itemBytes());
+    Optional<StagedItems> test = staging.testItems(itemBytes());
+    Optional<StagedItems> validation = staging.validationItems(itemBytes());
+    String label = numbers ? NUMBER : CLASS;
+    SplitChoice choice = new SplitChoice(staging.pool(itemBytes(), numbers), staging.holdOut());
+    Arrangement arrangement = FileArrangement.of(staging, choice);
     TablePreparation preparation =
         new TablePreparation(
-            TrainingStatistics.inputs(training, test.isPresent(), List.of(), List.of(), texts),
-            List.of(TEXT, CLASS),
+            TrainingStatistics.inputs(training, arrangement.splits(), List.of(), List.of(), texts),
+            List.of(TEXT, label),
             /* header= */ true,
-            CLASS,
+            label,
             ",",
-            texts.columns());
+            texts.columns(),
+            numbers
+                ? StagedNumberLabels.fit(label, training, arrangement.splits(), validation, test)
+                : null);
     CategoryRenumbering trained = new CategoryRenumbering(preparation, List.of());
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,
         new TableItemSource(training, trained),
-        staging.validationItems(texts.bytes()).map(items -> new TableItemSource(items, trained)),
+        validation.map(items -> new TableItemSource(items, trained)),
         test.map(items -> new TableItemSource(items, trained)),
-        staging.balance(),
+        choice.previewBalance(arrangement.splits()),
         preparation.features(),
         samples,
         faults.count(),
@@ -174,6 +212,7 @@ public final class TextFolderReader {
         warnings,
         preparation,
         List.of(preview(preparation.texts().get(0))),
+        arrangement,
         staging::close);
   }
 

@@ -60,23 +60,18 @@ final class TrainingStatistics {
   /**
    * Computes the inputs of a table.
    *
-   * @param withTest whether there is a test set, so that none is held out
    * @param examples the cells of a row as text
    * @param texts receives the texts of the training rows
    */
   static List<InputColumn> inputs(
       StagedItems items,
-      boolean withTest,
+      SplitAssignment splits,
       List<TableColumn> columns,
       List<String> examples,
       StagedTexts texts)
       throws IOException {
-    SplitAssignment splits =
-        withTest
-            ? SplitAssignment.withValidation(items.items())
-            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
     TrainingStatistics statistics = new TrainingStatistics(columns, splits.size(Split.TRAINING));
-    ByteBuffer row = ByteBuffer.allocate(columns.size() * Double.BYTES + texts.bytes());
+    ByteBuffer row = ByteBuffer.allocate(items.itemBytes());
     for (long index = 0; index < items.items(); index++) {
       if (splits.splitOf(index) == Split.TRAINING) {
         items.read(index, row.clear());

@@ -180,7 +180,8 @@ class PictureDatasetReaderTest {
         new PictureArchiveBuilder().some("red", 5, Color.RED).some("green", 5, Color.GREEN);
     for (int i = 0; i < 8; i++) {
       byte[] file =
-          PictureArchiveBuilder.png(PictureArchiveBuilder.plain(100 + i, 300 - i, Color.RED));
+          PictureArchiveBuilder.png(
+              PictureArchiveBuilder.plain(100 + i, 300 - i, new Color(200 + i, 0, 0)));
       mixed.add((i % 2 == 0 ? "red/" : "green/") + i + ".png", file);
       nearlyEqual.add(i == 0 ? "red/large.png" : "x.txt", file);
     }

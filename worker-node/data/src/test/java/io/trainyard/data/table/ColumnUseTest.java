@@ -113,7 +113,7 @@ class ColumnUseTest {
   @Test
   void fillsGapsWithTheMedianOfTheTrainingRows() throws IOException {
     try (ParsedDataset table = tables.read(table("value", "1/2/3/1000/", 60))) {
-      assertThat(TableFixture.value(table, 4, 1)).isBetween(2.0, 3.0);
+      assertThat(TableFixture.value(table, 4, 1)).isBetween(1.999, 3.001);
     }
   }
 

@@ -113,7 +113,8 @@ class FileFormatsTest {
     assertRead(file);
     try (ParsedDataset table = tables.read(file, Optional.empty())) {
       assertThat(table.warnings())
-          .containsExactly("Of the 2 sheets of book.csv, only Data was read.");
+          .hasSize(2)
+          .startsWith("Of the 2 sheets of book.csv, only Data was read.");
       assertThat(TableFixture.column(table, "day").lowest()).isEqualTo("2025-12-09");
     }
   }
@@ -208,6 +209,32 @@ class FileFormatsTest {
         "@relation x\n@attribute length numeric\n@attribute day date\n@attribute kind {A}\n@data\n";
 
     assertRead(tables.file("table.arff", preamble + columns + rows("%s,2026-03-%4$02d,'%2$s'")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "XL\\"})
+  void findsThePartsOfAWorkbookInOtherFolders(String prefix) throws IOException {
+    Map<String, String> parts = new LinkedHashMap<>();
+    workbook(sheet()).forEach((name, xml) -> parts.put(name.replace("xl/", prefix), xml));
+
+    assertRead(tables.file("book.xlsx", zip(parts)));
+  }
+
+  @Test
+  void readsJsonLines() throws IOException {
+    String lines = rows("{\"length\": %s, \"day\": \"2026-03-%4$02d\", \"kind\": \"%2$s\"}");
+
+    assertRead(tables.file("table.jsonl", lines));
+    assertRead(tables.file("table.zip", zip(Map.of("rows.ndjson", lines, "README.md", "Rows"))));
+  }
+
+  @Test
+  void learnsFromTheShoppingBasketsOfWeka() throws IOException {
+    String columns = "@relation x\n@attribute tea { t}\n@attribute class {low,high}\n@data\n";
+
+    try (ParsedDataset table = tables.read(columns + "t,high\n?,low\n".repeat(12))) {
+      assertThat(TableFixture.column(table, "tea").use()).isEqualTo(ColumnUse.YES_NO);
+    }
   }
 
   @Test

@@ -132,10 +132,10 @@ class PredictionRowEncoderTest {
       assertThat(List.of(item[2], item[3], item[4])).containsOnly(0f);
       assertThat(encoder.notes())
           .containsExactly(
-              "There is no column size; 6 is used instead.",
+              "There is no column size; 4.5 is used instead.",
               "Column colour has 2 cells with words that the training data did not have, such as"
                   + " \"violet\".",
-              "Column size has \"big\" instead of a number; 6 is used instead.");
+              "Column size has \"big\" instead of a number; 4.5 is used instead.");
     }
   }
 
@@ -150,9 +150,9 @@ class PredictionRowEncoderTest {
 
       assertThat(encoder.notes())
           .containsExactly(
-              "Column day has 120 cells that are no dates, such as \"soon 0\"; 2026-03-14T12:00 is"
+              "Column day has 120 cells that are no dates, such as \"soon 0\"; 2026-03-13 is"
                   + " used instead.",
-              "Column size has 120 cells that are no numbers, such as \"x0\"; 6 is used instead.",
+              "Column size has 120 cells that are no numbers, such as \"x0\"; 4.5 is used instead.",
               "Column wild has 120 cells that are neither yes nor no, such as \"so\"; 0 is used"
                   + " instead.",
               "Column colour has \"v\", which the training data did not have.");

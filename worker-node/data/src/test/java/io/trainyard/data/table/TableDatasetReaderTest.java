@@ -14,6 +14,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
@@ -176,7 +177,9 @@ class TableDatasetReaderTest {
     try (ParsedDataset one = held(text, 7);
         ParsedDataset same = held(text, 7);
         ParsedDataset other = held(text, 8)) {
-      assertThat(one.test().orElseThrow().items()).isBetween(295L, 307L);
+      assertThat(one.testItems())
+          .isBetween(295L, 307L)
+          .isEqualTo(one.arrangement().splits().size(Split.TEST));
       assertThat(one.balance().counts()).contains(new ClassCount("rare", 1, 1));
       assertThat(one.items()).isEqualTo(3002);
       assertThat(TableFixture.item(same, 500)).isEqualTo(TableFixture.item(one, 500));
@@ -247,9 +250,8 @@ class TableDatasetReaderTest {
                     .isEqualTo(code.name()));
   }
 
-  /** Naming a column would not help. */
   @Test
-  void aTableOfQuantitiesHasNoClasses() {
+  void asksForTheLabelOfATableOfQuantities() {
     String houses =
         IntStream.range(0, 60)
             .mapToObj(i -> (20.5 + 1.7 * i) + "," + (100.5 + 3.1 * i) + "\n")
@@ -261,7 +263,7 @@ class TableDatasetReaderTest {
             e ->
                 assertThat(e.problem().codedReason())
                     .extracting(CodedReason::code)
-                    .isEqualTo(ReasonCode.NO_CLASSES.name()));
+                    .isEqualTo(ReasonCode.CLASSES_UNCLEAR.name()));
   }
 
   @ParameterizedTest
@@ -275,18 +277,16 @@ class TableDatasetReaderTest {
   }
 
   @Test
-  void refusesAQuantityAsTheClass() {
+  void offersAQuantityAsTheLabel() {
     String prices =
         IntStream.range(0, 300)
             .mapToObj(i -> i % 7 + "," + (100_000 + 731 * i))
             .collect(Collectors.joining("\n"));
 
-    assertThatThrownBy(() -> tables.read("rooms,price\n" + prices, "label=price"))
-        .hasMessageStartingWith("Column price has 300 different numbers, which are a quantity");
     assertThatThrownBy(() -> tables.read("rooms,price\n" + prices))
-        .hasMessageContaining("Which column has the classes?")
-        .hasMessageContaining("It could be rooms.")
-        .hasMessageContaining("price has 300 different numbers");
+        .hasMessageContaining("Which column is to be predicted?")
+        .hasMessageContaining("It could be one of these: rooms")
+        .hasMessageContaining("price is a quantity");
   }
 
   @Test

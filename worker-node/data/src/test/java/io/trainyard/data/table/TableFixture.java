@@ -48,8 +48,8 @@ final class TableFixture {
     for (String option : options) {
       fields.put(option.split("=", 2)[0], option.split("=", 2)[1]);
     }
-    return TableDatasetReader.read(
-        table, test, UploadOptions.of(fields), folder, limits(), HoldOut.NONE);
+    UploadOptions given = UploadOptions.of(fields);
+    return TableDatasetReader.read(table, test, given, folder, limits(), HoldOut.of(given));
   }
 
   static StagingLimits limits() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.picture.folder.TextArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -39,7 +42,7 @@ class TextFolderReaderTest {
     for (int i = 0; i < count; i++) {
       files.put(
           folder + "/" + i + ".txt",
-          ("This is text " + i + "\r\n").getBytes(StandardCharsets.UTF_8));
+          ("This is text " + files.size() + "\r\n").getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -55,8 +58,37 @@ class TextFolderReaderTest {
   }
 
   private ParsedDataset read() throws IOException {
+    return read(Map.of());
+  }
+
+  private ParsedDataset read(Map<String, String> options) throws IOException {
     return TextFolderReader.read(
-        archive(), Optional.empty(), tables.folder(), TableFixture.limits(), HoldOut.NONE);
+        archive(),
+        Optional.empty(),
+        UploadOptions.of(options),
+        tables.folder(),
+        TableFixture.limits(),
+        HoldOut.NONE);
+  }
+
+  @Test
+  void theNamesOfFoldersCanBeNumbers() throws IOException {
+    add("1", 4);
+    add("4.5", 4);
+
+    ParsedDataset dataset = read(Map.of("predict", "number"));
+
+    NumberLabel label = Objects.requireNonNull(NumberLabel.of(dataset.preparation()));
+    assertThat(label.levels().textOf(dataset.training().label(7))).isEqualTo("4.5");
+  }
+
+  @Test
+  void mergesSimilarClassesIfAsked() throws IOException {
+    List.of("Good", "good.", "bad").forEach(name -> add(name, 4));
+
+    assertThat(read().warnings()).anyMatch(warning -> warning.contains("--merge-classes"));
+    assertThat(read(Map.of("mergeClasses", "true")).balance().names())
+        .containsExactly("Good", "bad");
   }
 
   @Test

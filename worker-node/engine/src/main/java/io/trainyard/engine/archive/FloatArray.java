@@ -2,6 +2,7 @@ package io.trainyard.engine.archive;
 
 import java.lang.ref.Reference;
 import java.nio.FloatBuffer;
+import java.util.List;
 import org.bytedeco.javacpp.FloatPointer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,25 @@ public final class FloatArray {
     FloatArray copy = allocate(length());
     copy.set(this);
     return copy;
+  }
+
+  /** A copy of the values of several arrays, one after the other. */
+  public static FloatArray joined(List<FloatArray> parts) {
+    FloatArray all =
+        allocate(parts.stream().mapToInt(FloatArray::length).reduce(0, Math::addExact));
+    int first = 0;
+    for (FloatArray part : parts) {
+      all.put(first, part.toArray(), part.length());
+      first += part.length();
+    }
+    return all;
+  }
+
+  /** A copy of some values, in the heap. */
+  public FloatArray slice(int from, int length) {
+    float[] slice = new float[length];
+    get(from, slice, length);
+    return of(slice);
   }
 
   /** Copies all values of an array of the same length. */

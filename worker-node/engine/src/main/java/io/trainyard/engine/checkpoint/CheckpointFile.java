@@ -8,6 +8,7 @@ import io.trainyard.engine.archive.StoredZipWriter;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.train.TrainingSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,16 +20,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The file format of a checkpoint: a zip with four or five entries in a fixed order, stored without
+ * The file format of a checkpoint: a zip with four to six entries in a fixed order, stored without
  * compression: the header as JSON, the parameters, the updater state (both as in a model file), the
- * parameters after the best epoch if they are to become the model, and the SHA-256 of the others.
- * The same checkpoint always gives the same bytes. Thread-safe; does not need the maths library.
+ * parameters after the best epoch if they are to become the model, the held-out answers of folds,
+ * and the SHA-256 of the others. With folds, an array has one fold after the other. The same
+ * checkpoint always gives the same bytes. Thread-safe; does not need the maths library.
  */
 public final class CheckpointFile {
   static final String HEADER = "checkpoint.json";
   static final String PARAMETERS = "coefficients.bin";
   static final String UPDATER = "updaterState.bin";
   static final String BEST = "bestCoefficients.bin";
+  static final String ANSWERS = "heldOutAnswers.bin";
   static final String HASH = "sha256.txt";
 
   private CheckpointFile() {}
@@ -51,6 +54,10 @@ public final class CheckpointFile {
     FloatArray best = checkpoint.state().bestParameters();
     if (best != null) {
       add(zip, BEST, digest, out -> Nd4jArrayCodec.write(best, out));
+    }
+    TrainingSnapshot.Folds folds = checkpoint.state().folds();
+    if (folds != null) {
+      add(zip, ANSWERS, digest, out -> Nd4jArrayCodec.write(folds.answers(), out));
     }
     byte[] hash = HexFormat.of().formatHex(digest.digest()).getBytes(StandardCharsets.US_ASCII);
     zip.add(HASH, out -> out.write(hash));

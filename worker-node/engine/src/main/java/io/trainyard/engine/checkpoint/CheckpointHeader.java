@@ -1,12 +1,22 @@
 package io.trainyard.engine.checkpoint;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.train.FoldProgress;
 import io.trainyard.engine.train.TrainingProgress;
+import io.trainyard.engine.train.TrainingSnapshot;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON entry of a checkpoint file: everything except the arrays. */
 record CheckpointHeader(
-    int format, String runId, int attempt, ModelProvenance provenance, TrainingProgress progress) {
+    int format,
+    String runId,
+    int attempt,
+    ModelProvenance provenance,
+    TrainingProgress progress,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FoldProgress> folds) {
   /** Increase the newest format when older versions would misread new files. */
   static final int FORMAT = 1;
 
@@ -17,6 +27,7 @@ record CheckpointHeader(
     Objects.requireNonNull(runId, "runId");
     Objects.requireNonNull(provenance, "provenance");
     Objects.requireNonNull(progress, "progress");
+    folds = folds == null ? null : List.copyOf(folds);
   }
 
   /** Whether this version can read the file. */
@@ -28,12 +39,19 @@ record CheckpointHeader(
     return format == WITH_BEST;
   }
 
+  /** How many numbers the held-out answers of all folds have. */
+  long answers() {
+    return folds == null ? 0 : folds.stream().mapToLong(FoldProgress::answers).sum();
+  }
+
   static CheckpointHeader of(TrainingCheckpoint checkpoint) {
+    TrainingSnapshot.Folds folds = checkpoint.state().folds();
     return new CheckpointHeader(
         checkpoint.state().bestParameters() == null ? FORMAT : WITH_BEST,
         checkpoint.runId(),
         checkpoint.attempt(),
         checkpoint.provenance(),
-        checkpoint.state().progress());
+        checkpoint.state().progress(),
+        folds == null ? null : folds.progress());
   }
 }

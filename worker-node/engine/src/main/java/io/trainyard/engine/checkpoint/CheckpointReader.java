@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -46,13 +47,17 @@ final class CheckpointReader {
     return withTypedErrors(
         () -> {
           CheckpointHeader head = head();
-          int parameters = Math.toIntExact(layout(head).parameters());
+          int parameters = parameters(head);
           FloatArray coefficients = array(CheckpointFile.PARAMETERS, parameters);
-          FloatArray updater =
-              array(CheckpointFile.UPDATER, head.provenance().optimizerStateSize());
+          FloatArray updater = array(CheckpointFile.UPDATER, moments(head));
           FloatArray best = head.hasBest() ? array(CheckpointFile.BEST, parameters) : null;
+          TrainingSnapshot.Folds folds =
+              head.folds() == null
+                  ? null
+                  : new TrainingSnapshot.Folds(
+                      head.folds(), array(CheckpointFile.ANSWERS, answers(head)));
           checkHash();
-          return checkpoint(head, coefficients, updater, best);
+          return checkpoint(head, coefficients, updater, best, folds);
         });
   }
 
@@ -60,11 +65,14 @@ final class CheckpointReader {
     return withTypedErrors(
         () -> {
           CheckpointHeader head = head();
-          int parameters = Math.toIntExact(layout(head).parameters());
+          int parameters = parameters(head);
           check(CheckpointFile.PARAMETERS, parameters);
-          check(CheckpointFile.UPDATER, head.provenance().optimizerStateSize());
+          check(CheckpointFile.UPDATER, moments(head));
           if (head.hasBest()) {
             check(CheckpointFile.BEST, parameters);
+          }
+          if (head.folds() != null) {
+            check(CheckpointFile.ANSWERS, answers(head));
           }
           checkHash();
           return head.provenance();
@@ -75,7 +83,10 @@ final class CheckpointReader {
     return withTypedErrors(
         () -> {
           CheckpointHeader head = head();
-          int parameters = Math.toIntExact(layout(head).parameters());
+          int parameters = parameters(head);
+          if (head.provenance().networkCount() > 1) {
+            return foldsForPrediction(head.provenance(), parameters);
+          }
           return TrainedModel.forPrediction(
               head.provenance(),
               into ->
@@ -84,6 +95,21 @@ final class CheckpointReader {
                       CheckpointFile.PARAMETERS,
                       begin(CheckpointFile.PARAMETERS, parameters)));
         });
+  }
+
+  private TrainedModel foldsForPrediction(ModelProvenance provenance, int parameters)
+      throws IOException {
+    if (parameters > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
+      throw TrainedModel.tooLargeForPrediction();
+    }
+    FloatArray all = array(CheckpointFile.PARAMETERS, parameters);
+    AtomicInteger first = new AtomicInteger();
+    try {
+      return TrainedModel.forPrediction(
+          provenance, into -> into.set(all.slice(first.getAndAdd(into.length()), into.length())));
+    } finally {
+      all.release();
+    }
   }
 
   @FunctionalInterface
@@ -130,9 +156,25 @@ final class CheckpointReader {
     }
   }
 
-  private static NetworkLayout layout(CheckpointHeader head) {
+  private static int moments(CheckpointHeader head) {
+    return length((long) head.provenance().networkCount() * head.provenance().optimizerStateSize());
+  }
+
+  private static int answers(CheckpointHeader head) {
+    return length(head.answers());
+  }
+
+  private static int length(long numbers) {
+    if (numbers > Integer.MAX_VALUE) {
+      throw new InvalidCheckpointException("describes an array of " + numbers + " numbers");
+    }
+    return (int) numbers;
+  }
+
+  /** Of all networks together. */
+  private static int parameters(CheckpointHeader head) {
     try {
-      return head.provenance().layout();
+      return Math.toIntExact(head.provenance().totalParameters());
     } catch (TrainyardException | IllegalArgumentException | ArithmeticException e) {
       throw new InvalidCheckpointException("describes an impossible network: " + e.getMessage(), e);
     }
@@ -184,7 +226,11 @@ final class CheckpointReader {
   }
 
   private static TrainingCheckpoint checkpoint(
-      CheckpointHeader head, FloatArray parameters, FloatArray updater, @Nullable FloatArray best) {
+      CheckpointHeader head,
+      FloatArray parameters,
+      FloatArray updater,
+      @Nullable FloatArray best,
+      TrainingSnapshot.@Nullable Folds folds) {
     try {
       NetworkState network =
           new NetworkState(
@@ -196,7 +242,7 @@ final class CheckpointReader {
           head.runId(),
           head.attempt(),
           head.provenance(),
-          new TrainingSnapshot(network, head.progress(), best));
+          new TrainingSnapshot(network, head.progress(), best, folds));
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new InvalidCheckpointException("contradicts itself: " + e.getMessage(), e);
     }

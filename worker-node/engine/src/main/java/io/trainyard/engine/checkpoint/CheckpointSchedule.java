@@ -57,6 +57,11 @@ public final class CheckpointSchedule {
     return affordable && (epochEnded || since >= intervals.maxInterval().toNanos());
   }
 
+  /** Takes a cost for granted until the first checkpoint has ended. */
+  public synchronized void assumeCost(Duration cost) {
+    costNanos = cost.toNanos();
+  }
+
   /** Must be called when a checkpoint starts. */
   public synchronized void started() {
     if (inProgress) {

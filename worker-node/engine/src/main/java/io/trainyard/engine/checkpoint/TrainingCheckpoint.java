@@ -5,6 +5,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.TrainingSnapshot;
 
 /**
@@ -18,7 +19,9 @@ import io.trainyard.engine.train.TrainingSnapshot;
 public record TrainingCheckpoint(
     String runId, int attempt, ModelProvenance provenance, TrainingSnapshot state) {
   public TrainingCheckpoint {
-    long parameters = provenance.layout().parameters();
+    long parameters = provenance.totalParameters();
+    int networks = provenance.networkCount();
+    TrainingSnapshot.Folds folds = state.folds();
     if (attempt < 1) {
       throw new IllegalArgumentException("attempts count from 1, not " + attempt);
     }
@@ -29,7 +32,9 @@ public record TrainingCheckpoint(
     FloatArray best = state.bestParameters();
     if ((best != null && best.length() != parameters)
         || state.network().parameters().length() != parameters
-        || state.network().updater().length() != provenance.optimizerStateSize()) {
+        || state.network().updater().length() != (long) networks * provenance.optimizerStateSize()
+        || networks != provenance.hyperparameters().folds()
+        || (folds != null && folds.progress().size() != networks)) {
       throw new IllegalArgumentException(
           "the state and the provenance describe different networks");
     }
@@ -47,7 +52,9 @@ public record TrainingCheckpoint(
             state.progress().effectiveHyperparameters(submitted.hyperparameters()),
             state.progress().epochsDone(),
             Math.toIntExact(state.progress().iteration()));
-    return new TrainingCheckpoint(runId, attempt, now, state);
+    Double margin = state.progress().validation().map(EvaluationResult::margin).orElse(null);
+    return new TrainingCheckpoint(
+        runId, attempt, now.withMargin(margin).withNetworks(now.hyperparameters().folds()), state);
   }
 
   public long iteration() {
@@ -74,9 +81,12 @@ public record TrainingCheckpoint(
       throw new InvalidCheckpointException(
           "belongs to another dataset, network, optimizer, batch size or seed than the run");
     }
+    if (wanted.folds() != had.folds()) {
+      throw new InvalidCheckpointException("has another number of folds than the run");
+    }
   }
 
-  /** Builds a model from the checkpoint. Each call creates a new network. */
+  /** Builds a model from the checkpoint of one network. Each call creates a new network. */
   public TrainedModel model() {
     Network network = Network.initialise(provenance.layout(), provenance.hyperparameters());
     network.restore(state.network());

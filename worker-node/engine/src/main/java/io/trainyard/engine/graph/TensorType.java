@@ -8,7 +8,8 @@ public enum TensorType {
   UINT8(DataType.UINT8_VALUE),
   INT64(DataType.INT64_VALUE),
   STRING(DataType.STRING_VALUE),
-  DOUBLE(DataType.DOUBLE_VALUE);
+  DOUBLE(DataType.DOUBLE_VALUE),
+  BOOL(DataType.BOOL_VALUE);
 
   private final int number;
 

@@ -2,11 +2,10 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Target;
 import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
-import org.deeplearning4j.nn.updater.UpdaterBlock;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.factory.Nd4j;
 
@@ -19,11 +18,13 @@ final class Dl4jComputation implements Computation {
   private static final int SCORE_INTERVAL = 10;
 
   private final MultiLayerNetwork network;
+  private final UpdaterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
   private float @Nullable [] weightsOfLoss;
 
-  Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout) {
+  Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
+    this.groups = new UpdaterGroups(network, learningRate);
     this.network = network;
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
@@ -37,16 +38,14 @@ final class Dl4jComputation implements Computation {
   @Override
   public Step learn(Batch batch, Settings settings) {
     float[] classWeights = settings.classWeights();
-    if (classWeights != null && classWeights != weightsOfLoss) {
+    if (classWeights != null
+        && classWeights != weightsOfLoss
+        && target instanceof Classes classes) {
       BaseOutputLayer output = (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
-      output.setLossFn(target.weightedLoss(classWeights));
+      output.setLossFn(classes.weightedLoss(classWeights));
       weightsOfLoss = classWeights;
     }
-    // DL4J's own method rebuilds the updater and misses the layer inside LastTimeStep.
-    for (UpdaterBlock block :
-        ((BaseMultiLayerUpdater<?>) network.getUpdater()).getUpdaterBlocks()) {
-      block.getGradientUpdater().getConfig().setLrAndSchedule(settings.learningRate(), null);
-    }
+    groups.setDl4jRate(settings.learningRate());
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
     // DL4J's loss includes this penalty for large weights; no other loss that users see does.

@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.archive.StoredZipWriter;
 import java.io.BufferedOutputStream;
@@ -11,13 +12,18 @@ import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The file format of a trained model: a zip that plain DL4J can open, with the provenance, the
- * class names and a README. Entries are stored without compression. The same model always gives the
- * same bytes. Thread-safe.
+ * class names, a README and {@link Attachment}s. Of several networks, DL4J opens the first; the
+ * others have only their parameters, and none has an updater state. Entries are stored without
+ * compression. The same model always gives the same bytes. Thread-safe.
  */
 public final class ModelFile {
   static final String CONFIGURATION = "configuration.json";
@@ -25,6 +31,7 @@ public final class ModelFile {
   static final String UPDATER_STATE = "updaterState.bin";
   static final String PROVENANCE = "provenance.json";
   static final String LABELS = "labels.txt";
+  static final String FAMILIARITY = "familiarity.json";
   static final String README = "README.md";
 
   private ModelFile() {}
@@ -38,26 +45,58 @@ public final class ModelFile {
   /** Writes the file without closing the stream, and without a copy of the network. */
   public static void write(TrainedModel model, OutputStream to) throws IOException {
     try {
-      NetworkState state = model.network().liveState();
       StoredZipWriter zip = new StoredZipWriter(to);
       byte[] configuration =
           model.network().dl4jConfigurationJson().getBytes(StandardCharsets.UTF_8);
       zip.add(CONFIGURATION, out -> out.write(configuration));
-      zip.add(COEFFICIENTS, out -> Nd4jArrayCodec.write(state.parameters(), out));
-      if (state.updater().length() > 0) {
-        zip.add(UPDATER_STATE, out -> Nd4jArrayCodec.write(state.updater(), out));
-      }
+      addArrays(model.networks(), zip);
       byte[] provenance = Json.bytes(model.provenance());
       zip.add(PROVENANCE, out -> out.write(provenance));
       byte[] labels = lines(model.provenance().labels()).getBytes(StandardCharsets.UTF_8);
       zip.add(LABELS, out -> out.write(labels));
-      byte[] readme = ModelReadme.of(model.provenance()).getBytes(StandardCharsets.UTF_8);
+      byte[] readme =
+          (ModelReadme.of(model.provenance()) + ReadmeText.otherEntries(entries(model)))
+              .getBytes(StandardCharsets.UTF_8);
       zip.add(README, out -> out.write(readme));
+      if (model.familiarity() != null) {
+        byte[] familiarity = Json.bytes(model.familiarity());
+        zip.add(FAMILIARITY, out -> out.write(familiarity));
+      }
+      for (Map.Entry<Attachment, byte[]> attached : model.attachments().entrySet()) {
+        zip.add(attached.getKey().entry(), out -> out.write(attached.getValue()));
+      }
       zip.finish();
     } finally {
       // The state ends with the network.
       Reference.reachabilityFence(model);
     }
+  }
+
+  private static Set<String> entries(TrainedModel model) {
+    Set<String> entries = new HashSet<>(ModelFileEntries.coefficients(model.provenance()));
+    model.attachments().keySet().forEach(attachment -> entries.add(attachment.entry()));
+    if (model.familiarity() != null) {
+      entries.add(FAMILIARITY);
+    }
+    return entries;
+  }
+
+  private static void addArrays(List<Network> networks, StoredZipWriter zip) throws IOException {
+    for (int i = 0; i < networks.size(); i++) {
+      FloatArray parameters = networks.get(i).liveParameters();
+      zip.add(coefficients(i), out -> Nd4jArrayCodec.write(parameters, out));
+    }
+    if (networks.size() == 1) {
+      FloatArray updater = networks.get(0).liveState().updater();
+      if (updater.length() > 0) {
+        zip.add(UPDATER_STATE, out -> Nd4jArrayCodec.write(updater, out));
+      }
+    }
+  }
+
+  /** The entry with the parameters of a network, counted from 0. */
+  static String coefficients(int network) {
+    return network == 0 ? COEFFICIENTS : "coefficients-" + (network + 1) + ".bin";
   }
 
   private static String lines(List<String> labels) {
@@ -75,9 +114,30 @@ public final class ModelFile {
     return new ModelFileReader(file).read(true);
   }
 
-  /** Reads the state of the network like {@link #read}, but builds no network. */
+  /** Reads the state of the first network like {@link #read}, but builds no network. */
   public static NetworkState readState(Path file) throws IOException {
-    return new ModelFileReader(file).readState();
+    return readState(file, 0);
+  }
+
+  /** The same for any of the networks, counted from 0. */
+  public static NetworkState readState(Path file, int network) throws IOException {
+    return new ModelFileReader(file).readState(network);
+  }
+
+  /** Reads the provenance, and nothing else of the file. */
+  public static ModelProvenance readProvenance(Path file) throws IOException {
+    return new ModelFileReader(file).readProvenance();
+  }
+
+  /**
+   * Reads an attachment, and nothing else of the file.
+   *
+   * @return empty if the file does not have it
+   * @throws InvalidModelException if it is not JSON of this type
+   */
+  public static <T> Optional<T> readAttachment(Path file, Attachment attachment, Class<T> type)
+      throws IOException {
+    return new ModelFileReader(file).readAttachment(attachment, type);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
+import io.trainyard.engine.familiarity.Familiarity;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,8 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -32,16 +37,6 @@ import java.util.zip.ZipFile;
 final class ModelFileReader {
   /** The provenance describes each column of a table, which can have many thousands. */
   private static final int MAX_JSON_BYTES = 16 << 20;
-
-  private static final int MAX_ENTRIES = 6;
-  private static final Set<String> ENTRY_NAMES =
-      Set.of(
-          ModelFile.CONFIGURATION,
-          ModelFile.COEFFICIENTS,
-          ModelFile.UPDATER_STATE,
-          ModelFile.PROVENANCE,
-          ModelFile.LABELS,
-          ModelFile.README);
 
   private static final int MAX_DIRECTORY_BYTES = 1 << 16;
 
@@ -55,6 +50,10 @@ final class ModelFileReader {
     return withTypedErrors(zip -> read(zip, toLearnOn));
   }
 
+  ModelProvenance readProvenance() throws IOException {
+    return withTypedErrors(ModelFileReader::provenance);
+  }
+
   ModelProvenance check() throws IOException {
     return withTypedErrors(ModelFileReader::check);
   }
@@ -64,14 +63,45 @@ final class ModelFileReader {
         zip -> {
           ModelProvenance provenance = provenance(zip);
           int parameters = Math.toIntExact(layout(provenance).parameters());
-          return new ModelParameters(provenance, mapped(zip, parameters));
+          List<ByteBuffer> networks = new ArrayList<>();
+          for (String entry : ModelFileEntries.coefficients(provenance)) {
+            networks.add(mapped(zip, entry, parameters));
+          }
+          return new ModelParameters(
+              provenance, networks, familiarity(zip, provenance).orElse(null), null);
         });
   }
 
+  <T> Optional<T> readAttachment(Attachment attachment, Class<T> type) throws IOException {
+    return withTypedErrors(zip -> json(zip, attachment.entry(), type));
+  }
+
+  private static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {
+    if (zip.getEntry(entry) == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(Json.readStrict(text(zip, entry), type));
+    } catch (com.fasterxml.jackson.core.JacksonException e) {
+      throw new InvalidModelException("has an unreadable " + entry, e);
+    }
+  }
+
+  private static Optional<Familiarity> familiarity(ZipFile zip, ModelProvenance provenance)
+      throws IOException {
+    Optional<Familiarity> test = json(zip, ModelFile.FAMILIARITY, Familiarity.class);
+    if (test.isPresent()
+        && !test.get().fits(layout(provenance).itemShape(), provenance.preparation())) {
+      throw new InvalidModelException(
+          "has a " + ModelFile.FAMILIARITY + " of other items than its own");
+    }
+    return test;
+  }
+
   /** The values are the last bytes of the entry. */
-  private static ByteBuffer mapped(ZipFile zip, int parameters) throws IOException {
+  private static ByteBuffer mapped(ZipFile zip, String entry, int parameters) throws IOException {
     Path copy = Files.createTempFile("trainyard-parameters", ".bin");
-    try (InputStream in = open(zip, ModelFile.COEFFICIENTS, parameters)) {
+    try (InputStream in = open(zip, entry, parameters)) {
       Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
       try (FileChannel channel =
           FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -103,7 +133,7 @@ final class ModelFileReader {
       throw new InvalidModelException("has many more entries than a model");
     }
     try (ZipFile zip = new ZipFile(file.toFile())) {
-      checkEntries(zip);
+      ModelFileEntries.check(zip);
       return reading.read(zip);
     } catch (ZipException e) {
       throw new InvalidModelException("is not a zip file or is damaged", e);
@@ -119,8 +149,10 @@ final class ModelFileReader {
     NetworkLayout layout = layout(provenance);
     int parameters = Math.toIntExact(layout.parameters());
     checkClasses(configuration(zip), layout, provenance);
-    try (InputStream in = open(zip, ModelFile.COEFFICIENTS, parameters)) {
-      Nd4jArrayCodec.check(ModelFile.COEFFICIENTS, in, parameters);
+    for (String entry : ModelFileEntries.coefficients(provenance)) {
+      try (InputStream in = open(zip, entry, parameters)) {
+        Nd4jArrayCodec.check(entry, in, parameters);
+      }
     }
     if (zip.getEntry(ModelFile.UPDATER_STATE) != null) {
       int moments = provenance.optimizerStateSize();
@@ -128,63 +160,60 @@ final class ModelFileReader {
         Nd4jArrayCodec.check(ModelFile.UPDATER_STATE, in, moments);
       }
     }
+    var unused = familiarity(zip, provenance);
     return provenance;
   }
 
   private static TrainedModel read(ZipFile zip, boolean toLearnOn) throws IOException {
     ModelProvenance provenance = provenance(zip);
+    Optional<Familiarity> test = familiarity(zip, provenance);
+    TrainedModel model = networks(zip, provenance, toLearnOn);
+    return test.map(model::with).orElse(model);
+  }
+
+  private static TrainedModel networks(ZipFile zip, ModelProvenance provenance, boolean toLearnOn)
+      throws IOException {
     NetworkLayout layout = layout(provenance);
     checkClasses(configuration(zip), layout, provenance);
     if (!toLearnOn) {
-      return TrainedModel.forPrediction(provenance, parameters -> readInto(parameters, zip));
+      Iterator<String> entries = ModelFileEntries.coefficients(provenance).iterator();
+      return TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()));
     }
-    Network network = Network.initialise(layout, provenance.hyperparameters());
-    network.restore(state(zip, provenance));
-    return new TrainedModel(network, provenance);
+    List<Network> networks = new ArrayList<>();
+    for (int i = 0; i < provenance.networkCount(); i++) {
+      networks.add(Network.initialise(layout, provenance.hyperparameters()));
+      networks.get(i).restore(state(zip, provenance, i));
+    }
+    return new TrainedModel(networks, provenance);
   }
 
   /** Reads what learning changes, without a network, which would take as much memory again. */
-  NetworkState readState() throws IOException {
+  NetworkState readState(int network) throws IOException {
     return withTypedErrors(
         zip -> {
           ModelProvenance provenance = provenance(zip);
           checkClasses(configuration(zip), layout(provenance), provenance);
-          return state(zip, provenance);
+          return state(zip, provenance, network);
         });
   }
 
-  private static void readInto(FloatArray parameters, ZipFile zip) throws IOException {
-    try (InputStream in = open(zip, ModelFile.COEFFICIENTS, parameters.length())) {
-      Nd4jArrayCodec.readInto(parameters, ModelFile.COEFFICIENTS, in);
+  private static void readInto(FloatArray parameters, ZipFile zip, String entry)
+      throws IOException {
+    try (InputStream in = open(zip, entry, parameters.length())) {
+      Nd4jArrayCodec.readInto(parameters, entry, in);
     }
   }
 
-  private static NetworkState state(ZipFile zip, ModelProvenance provenance) throws IOException {
+  private static NetworkState state(ZipFile zip, ModelProvenance provenance, int network)
+      throws IOException {
+    Objects.checkIndex(network, provenance.networkCount());
     int parameters = Math.toIntExact(provenance.layout().parameters());
-    FloatArray coefficients = array(zip, ModelFile.COEFFICIENTS, parameters);
+    FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
     FloatArray updater =
-        zip.getEntry(ModelFile.UPDATER_STATE) == null
+        network > 0 || zip.getEntry(ModelFile.UPDATER_STATE) == null
             ? FloatArray.of(new float[0])
             : array(zip, ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
     return new NetworkState(coefficients, updater, provenance.iterations(), provenance.epochs());
-  }
-
-  private static void checkEntries(ZipFile zip) {
-    List<String> names = zip.stream().limit(MAX_ENTRIES + 1).map(ZipEntry::getName).toList();
-    for (String name : names) {
-      if (!ENTRY_NAMES.contains(name)) {
-        throw new InvalidModelException("has the unknown entry \"" + Words.printable(name) + "\"");
-      }
-    }
-    if (new HashSet<>(names).size() != names.size()) {
-      throw new InvalidModelException("has a duplicate entry");
-    }
-    for (String name :
-        List.of(ModelFile.PROVENANCE, ModelFile.CONFIGURATION, ModelFile.COEFFICIENTS)) {
-      if (!names.contains(name)) {
-        throw new InvalidModelException("lacks the entry " + name);
-      }
-    }
   }
 
   private static ModelProvenance provenance(ZipFile zip) throws IOException {
@@ -194,6 +223,7 @@ final class ModelFileReader {
       if (provenance.iterations() < 0 || provenance.epochs() < 0) {
         throw new InvalidModelException("has a negative number of epochs or iterations");
       }
+      ModelFileEntries.checkNetworks(zip, provenance);
       return provenance;
     } catch (com.fasterxml.jackson.core.JacksonException e) {
       throw new InvalidModelException("has a provenance that cannot be read", e);

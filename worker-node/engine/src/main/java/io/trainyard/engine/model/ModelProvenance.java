@@ -7,6 +7,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.Temperature;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param epochs epochs learned
  * @param iterations batches learned
  * @param preparation how an item is made from a row or a picture; null for MNIST and in older files
+ * @param margin for a number: nine in ten answers for new items are at most so far from their
+ *     targets; null for classes, and before the first validation
+ * @param networks how many networks of the same layout answer with their mean; null for one
+ * @param temperature calibrates probabilities: each is raised to the power of 1 / temperature, and
+ *     divided by the sum of these; null if they stay as they are
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ModelProvenance(
@@ -36,7 +43,13 @@ public record ModelProvenance(
     int epochs,
     int iterations,
     SoftwareVersions versions,
-    @Nullable Preparation preparation) {
+    @Nullable Preparation preparation,
+    @Nullable Double margin,
+    @Nullable Integer networks,
+    @Nullable Double temperature) {
+  /** More networks than any run trains. */
+  public static final int MAX_NETWORKS = 32;
+
   public ModelProvenance {
     // Untrusted JSON may omit them.
     Objects.requireNonNull(model, "model");
@@ -45,9 +58,48 @@ public record ModelProvenance(
     Objects.requireNonNull(versions, "versions");
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
+    if (margin != null && !(margin >= 0 && Double.isFinite(margin))) {
+      throw new IllegalArgumentException("a margin of " + margin);
+    }
+    if (networks != null && (networks < 2 || networks > MAX_NETWORKS)) {
+      throw new IllegalArgumentException(networks + " networks");
+    }
+    if (temperature != null && !Temperature.isPossible(temperature)) {
+      throw new IllegalArgumentException("a temperature of " + temperature);
+    }
     if (labels.size() != classes) {
       throw new IllegalArgumentException(labels.size() + " labels for " + classes + " classes");
     }
+  }
+
+  /** The provenance of one network that is not calibrated. */
+  public ModelProvenance(
+      ModelType model,
+      String datasetId,
+      boolean synthetic,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      Hyperparameters hyperparameters,
+      int epochs,
+      int iterations,
+      SoftwareVersions versions,
+      @Nullable Preparation preparation) {
+    this(
+        model,
+        datasetId,
+        synthetic,
+        itemShape,
+        classes,
+        labels,
+        hyperparameters,
+        epochs,
+        iterations,
+        versions,
+        preparation,
+        null,
+        null,
+        null);
   }
 
   /** The same provenance with new hyperparameters and counts. */
@@ -63,7 +115,10 @@ public record ModelProvenance(
         epochs,
         iterations,
         versions,
-        preparation);
+        preparation,
+        margin,
+        networks,
+        temperature);
   }
 
   /**
@@ -78,7 +133,57 @@ public record ModelProvenance(
     Optional<Embedding> embedding = embedding();
     embedding.ifPresent(step -> step.check(item));
     ItemShape input = embedding.map(step -> ItemShape.of(step.size())).orElse(item);
-    return NetworkLayout.of(model, input, classes, hyperparameters);
+    return NetworkLayout.of(model, input, classes, preparation, hyperparameters);
+  }
+
+  public ModelProvenance withMargin(@Nullable Double measured) {
+    return with(measured, networks, temperature);
+  }
+
+  public ModelProvenance withNetworks(int count) {
+    return with(margin, count == 1 ? null : count, temperature);
+  }
+
+  public ModelProvenance withTemperature(@Nullable Double fitted) {
+    return with(margin, networks, fitted);
+  }
+
+  public int networkCount() {
+    return networks == null ? 1 : networks;
+  }
+
+  /** The parameters of all networks together. */
+  public long totalParameters() {
+    return layout().parameters() * networkCount();
+  }
+
+  /** Turns the mean answer of the networks into that of the model; the order of classes stays. */
+  public float[] calibrated(float[] answer) {
+    return temperature == null ? answer : Temperature.apply(answer, temperature);
+  }
+
+  private ModelProvenance with(
+      @Nullable Double margin, @Nullable Integer networks, @Nullable Double temperature) {
+    return new ModelProvenance(
+        model,
+        datasetId,
+        synthetic,
+        itemShape,
+        classes,
+        labels,
+        hyperparameters,
+        epochs,
+        iterations,
+        versions,
+        preparation,
+        margin,
+        networks,
+        temperature);
+  }
+
+  /** The margin for the range of a predicted number. */
+  public double rangeMargin() {
+    return margin == null ? Numbers.GUESSING_MARGIN : margin;
   }
 
   /** The step in front of the network; empty if the network takes the items as they are. */

@@ -14,8 +14,7 @@ final class ModelReadme {
       """
       # %s model, trained by Trainyard
 
-      This model distinguishes %d classes. `labels.txt` lists their names, one per line, in the order of the
-      model's outputs. An item has %s numbers from 0 to 255, %s.
+      %s An item has %s numbers from 0 to 255, %s.
 
       `provenance.json` records how the model was trained: the dataset (by the SHA-256 of its manifest), the
       hyperparameters with the seed, the software versions, and the number of epochs and iterations.
@@ -25,19 +24,19 @@ final class ModelReadme {
       You need JDK 17 or later, with `org.deeplearning4j:deeplearning4j-core` and
       `org.nd4j:nd4j-native-platform`, both version %s, on the class path. Save this program as `Classify.java`
       and run `java -cp CLASSPATH Classify.java MODEL.zip ITEM`, where ITEM is the file that holds the item.
-      It prints the most probable class and its probability.
+      It prints %s.
 
       ```java
       public class Classify {
         public static void main(String[] args) throws Exception {
-          var network = org.deeplearning4j.util.ModelSerializer.restoreMultiLayerNetwork(new java.io.File(args[0]));
+          var network = org.deeplearning4j.util.ModelSerializer.restoreMultiLayerNetwork(new java.io.File(args[0]));{setUp}
           %s
           var input = org.nd4j.linalg.factory.Nd4j.createFromArray(item).castTo(org.nd4j.linalg.api.buffer.DataType.FLOAT).div(255)
               %s;
-          var output = network.output(input);
+          var output = {method}(input);
           try (var zip = new java.util.zip.ZipFile(args[0])) {
             var labels = new String(zip.getInputStream(zip.getEntry("labels.txt")).readAllBytes(), "UTF-8").lines().toList();
-            System.out.println(labels.get(output.argMax(1).getInt(0)) + " " + output.maxNumber());
+            {print}
           }
         }
       }
@@ -69,18 +68,21 @@ final class ModelReadme {
     }
     NetworkLayout layout = provenance.layout();
     ItemShape item = layout.itemShape();
-    return TEXT.formatted(
-        layout.model(),
-        layout.target().outputs(),
-        item,
-        item.pictureChannels() > 0
-            ? "the pixels of a PNG file in "
-                + (item.pictureChannels() == 1 ? "grey" : "RGB without transparency")
-                + ", %d pixels wide and %d high".formatted(item.length(1), item.length(0))
-            : "stored in a file row by row, one byte each",
-        provenance.versions().dl4j(),
-        readItemCode(item),
-        reorderCode(layout));
+    return new Dl4jAnswerCode(provenance)
+        .complete(TEXT, Dl4jAnswerCode.PRINT_LABEL)
+        .formatted(
+            layout.model(),
+            ReadmeText.purpose(provenance),
+            item,
+            item.pictureChannels() > 0
+                ? "the pixels of a PNG file in "
+                    + (item.pictureChannels() == 1 ? "grey" : "RGB without transparency")
+                    + ", %d pixels wide and %d high".formatted(item.length(1), item.length(0))
+                : "stored in a file row by row, one byte each",
+            provenance.versions().dl4j(),
+            ReadmeText.printed(provenance),
+            readItemCode(item),
+            reorderCode(layout));
   }
 
   private static String readItemCode(ItemShape item) {

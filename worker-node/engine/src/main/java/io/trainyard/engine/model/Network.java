@@ -5,6 +5,7 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.architecture.TabularArchitecture;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -41,7 +42,7 @@ public final class Network implements LearningNetwork {
         (fast
                 ? SimdComputation.of(network, layout, hyperparameters)
                 : Optional.<Computation>empty())
-            .orElseGet(() -> new Dl4jComputation(network, layout));
+            .orElseGet(() -> new Dl4jComputation(network, layout, learningRate));
   }
 
   /**
@@ -99,6 +100,19 @@ public final class Network implements LearningNetwork {
   public void setClassWeights(float[] weights) {
     checkLength("classes", weights.length, layout.target().outputs());
     classWeights = weights.clone();
+  }
+
+  /** Whether {@link #fitColumns} is due before the next step. */
+  public boolean needsColumnsFitted() {
+    return iteration() == 0 && layout.architecture() instanceof TabularArchitecture;
+  }
+
+  /** Fits the first layers, which never learn, to a sample of the training items. */
+  public void fitColumns(Batch sample) {
+    if (layout.architecture() instanceof TabularArchitecture tabular) {
+      float[] first = tabular.firstParameters(sample, layout.itemShape(), layout.target());
+      liveParameters().put(0, first, first.length);
+    }
   }
 
   /** The score of a recent batch before the network learned it; null before the first batch. */

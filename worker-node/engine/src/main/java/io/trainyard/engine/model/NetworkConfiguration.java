@@ -5,12 +5,14 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.model.architecture.HiddenLayers;
 import java.util.List;
+import java.util.function.DoubleFunction;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.inputs.InputType;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.api.buffer.DataType;
+import org.nd4j.linalg.learning.config.IUpdater;
 
 /** The networks as DL4J configurations, in float32. */
 public final class NetworkConfiguration {
@@ -23,11 +25,15 @@ public final class NetworkConfiguration {
    */
   public static MultiLayerConfiguration of(NetworkLayout layout, Hyperparameters hyperparameters) {
     Optimizer optimizer = Optimizer.of(hyperparameters, layout.model());
+    DoubleFunction<IUpdater> updaters =
+        factor ->
+            optimizer.updater(
+                hyperparameters.learningRate(), factor, layout.architecture().adamBeta2());
     NeuralNetConfiguration.ListBuilder layers =
         new NeuralNetConfiguration.Builder()
             .seed(nativeSeed(hyperparameters.seed()))
             .dataType(DataType.FLOAT)
-            .updater(optimizer.updater(hyperparameters.learningRate()))
+            .updater(updaters.apply(1))
             .weightInit(WeightInit.RELU)
             .activation(Activation.RELU)
             .list();
@@ -36,10 +42,11 @@ public final class NetworkConfiguration {
             layers,
             hyperparameters.get(HyperparameterCatalog.DROPOUT, layout.model()),
             optimizer.regularization(
-                hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())));
+                hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())),
+            updaters);
     layout.architecture().addTo(hidden, layout.itemShape());
     return layers
-        .layer(hidden.withUnits(layout.target().outputLayer()).build())
+        .layer(layout.architecture().outputLayer(hidden, layout.target().outputLayer()).build())
         .setInputType(inputType(layout))
         .build();
   }

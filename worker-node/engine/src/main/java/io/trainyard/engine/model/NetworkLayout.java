@@ -1,5 +1,7 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -8,9 +10,11 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
 import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the items that a network takes, what it predicts, and the sizes of its layers. Needs no
@@ -40,7 +44,18 @@ public record NetworkLayout(
    */
   public static NetworkLayout of(
       ModelType model, ItemShape item, int classes, Hyperparameters hyperparameters) {
-    if (classes < 2 || classes > MAX_CLASSES) {
+    return of(model, item, classes, null, hyperparameters);
+  }
+
+  /** The same for data whose preparation may say that the label is a number. */
+  public static NetworkLayout of(
+      ModelType model,
+      ItemShape item,
+      int classes,
+      @Nullable Preparation preparation,
+      Hyperparameters hyperparameters) {
+    NumberLabel number = NumberLabel.of(preparation);
+    if (number == null && (classes < 2 || classes > MAX_CLASSES)) {
       throw new UnsupportedShapeException(
           model,
           item,
@@ -57,7 +72,8 @@ public record NetworkLayout(
             reason -> {
               throw new UnsupportedShapeException(model, item, reason);
             });
-    NetworkLayout layout = new NetworkLayout(model, item, new Classes(classes), architecture);
+    Target target = number == null ? new Classes(classes) : new Numbers(number);
+    NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
     if (layout.parameters() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
           model,

@@ -39,23 +39,30 @@ enum Optimizer {
     return moments;
   }
 
-  IUpdater updater(double learningRate) {
-    return this == SGD ? new Nesterovs(learningRate, MOMENTUM) : new Adam(learningRate);
+  /**
+   * @param factor of a layer's rate. Adam's steps have the size of the rate, whatever the gradient;
+   *     those of SGD grow with it, and would explode with a factor above 1
+   */
+  IUpdater updater(double learningRate, double factor, double beta2) {
+    return this == SGD
+        ? new Nesterovs(learningRate * Math.min(1, factor), MOMENTUM)
+        : new Adam(
+            learningRate * factor,
+            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY,
+            beta2,
+            Adam.DEFAULT_ADAM_EPSILON);
   }
 
-  /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
-  OptimizerStep step(double learningRate, long iteration, double weightDecay, int parts) {
-    OptimizerStep.Rule rule =
-        this == SGD
-            ? new OptimizerStep.Nesterov(MOMENTUM)
-            : new OptimizerStep.Adam(
-                Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY,
-                Adam.DEFAULT_ADAM_BETA2_VAR_DECAY,
-                Adam.DEFAULT_ADAM_EPSILON,
-                parts);
-    return this == ADAMW
-        ? new OptimizerStep(rule, learningRate, iteration, 0, weightDecay)
-        : new OptimizerStep(rule, learningRate, iteration, weightDecay, 0);
+  /** The same as {@link #updater}, for the fast path. */
+  OptimizerStep.Rule rule(double beta2, int parts) {
+    return this == SGD
+        ? new OptimizerStep.Nesterov(MOMENTUM)
+        : new OptimizerStep.Adam(
+            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, parts);
+  }
+
+  boolean decouplesDecay() {
+    return this == ADAMW;
   }
 
   /**
@@ -67,6 +74,6 @@ enum Optimizer {
       return List.of();
     }
     return List.of(
-        this == ADAMW ? new WeightDecay(weightDecay, true) : new L2Regularization(weightDecay));
+        decouplesDecay() ? new WeightDecay(weightDecay, true) : new L2Regularization(weightDecay));
   }
 }

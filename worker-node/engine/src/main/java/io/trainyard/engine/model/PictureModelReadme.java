@@ -19,7 +19,9 @@ final class PictureModelReadme {
   static String of(ModelProvenance provenance, PicturePreparation preparation) {
     NetworkLayout layout = provenance.layout();
     ItemShape item = layout.itemShape();
-    String program = ReadmeText.code("classify-pictures.java.txt");
+    String program =
+        new Dl4jAnswerCode(provenance)
+            .complete(ReadmeText.code("classify-pictures.java.txt"), Dl4jAnswerCode.PRINT_LABEL);
     String code =
         PictureProgram.complete(
             program.replace("{order}", ModelReadme.reorderCode(layout)), item, preparation);

@@ -22,6 +22,7 @@ final class SimdComputation implements Computation {
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
+  private final UpdaterGroups groups;
 
   /** The layers hold only working memory, which the many idle models of a master must give back. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
@@ -31,6 +32,7 @@ final class SimdComputation implements Computation {
     this.network = network;
     this.layout = layout;
     this.target = layout.target();
+    this.groups = new UpdaterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
   }
@@ -74,8 +76,14 @@ final class SimdComputation implements Computation {
   }
 
   private OptimizerStep nextStep(Settings settings) {
-    return optimizer.step(
-        settings.learningRate(), network.getIterationCount(), weightDecay, settings.parts());
+    boolean decoupled = optimizer.decouplesDecay();
+    return new OptimizerStep(
+        optimizer.rule(layout.architecture().adamBeta2(), settings.parts()),
+        settings.learningRate(),
+        network.getIterationCount(),
+        decoupled ? 0 : weightDecay,
+        decoupled ? weightDecay : 0,
+        groups.all());
   }
 
   private LearningMemory memory() {

@@ -2,10 +2,12 @@ package io.trainyard.engine.model;
 
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;
+import io.trainyard.simd.SmoothActivation;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
@@ -16,8 +18,14 @@ import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.deeplearning4j.nn.conf.layers.Layer;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
+import org.deeplearning4j.nn.conf.layers.Upsampling2D;
+import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
 import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
+import org.nd4j.linalg.activations.IActivation;
+import org.nd4j.linalg.activations.impl.ActivationIdentity;
 import org.nd4j.linalg.activations.impl.ActivationReLU;
+import org.nd4j.linalg.activations.impl.ActivationSELU;
+import org.nd4j.linalg.activations.impl.ActivationTanH;
 
 /**
  * Translates the layers of a DL4J network into those of module simd. It knows them with the options
@@ -25,6 +33,10 @@ import org.nd4j.linalg.activations.impl.ActivationReLU;
  */
 final class SimdLayers {
   private static final int[] KERNEL = {3, 3};
+  private static final Map<Class<?>, SmoothActivation> SMOOTH =
+      Map.of(
+          ActivationTanH.class, SmoothActivation.TANH,
+          ActivationSELU.class, SmoothActivation.SELU);
 
   private SimdLayers() {}
 
@@ -66,6 +78,14 @@ final class SimdLayers {
     } else if (layer instanceof DenseLayer dense
         && dense.getActivationFn() instanceof ActivationReLU) {
       builder.addDense(Math.toIntExact(dense.getNOut()), true);
+    } else if (layer instanceof DenseLayer dense) {
+      builder.addDense(Math.toIntExact(dense.getNOut()), false);
+      return addActivation(dense.getActivationFn(), builder);
+    } else if (layer instanceof ElementWiseMultiplicationLayer scales) {
+      builder.addScales(!scales.getRegularization().isEmpty());
+      return addActivation(scales.getActivationFn(), builder);
+    } else if (layer instanceof Upsampling2D copies) {
+      builder.addCopies(copies.getSize()[1]);
     } else if (layer instanceof OutputLayer output) {
       // The target applies the activation.
       builder.addDense(Math.toIntExact(output.getNOut()), false);
@@ -73,5 +93,13 @@ final class SimdLayers {
       return false;
     }
     return true;
+  }
+
+  private static boolean addActivation(IActivation activation, SimdNetworkBuilder builder) {
+    SmoothActivation smooth = SMOOTH.get(activation.getClass());
+    if (smooth != null) {
+      builder.addActivation(smooth);
+    }
+    return smooth != null || activation instanceof ActivationIdentity;
   }
 }

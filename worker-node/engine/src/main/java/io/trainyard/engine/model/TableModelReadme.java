@@ -35,6 +35,11 @@ final class TableModelReadme {
       %s```
       """;
 
+  private static final String PRINT_CLASS =
+      """
+      int best = output.argMax(1).getInt(0);
+            System.out.println(model.get("labels").get(best).asText() + " " + output.getDouble(0, best));""";
+
   private TableModelReadme() {}
 
   static String of(ModelProvenance provenance, TablePreparation table) {
@@ -55,12 +60,13 @@ final class TableModelReadme {
                 ? "row of a CSV file in UTF-8 with a header and without totals or notes"
                 : "row of a CSV file in UTF-8 with the columns of the training data, without a"
                     + " header, totals or notes",
-            program());
+            program(new Dl4jAnswerCode(provenance)));
   }
 
   /** The program knows the same words as an import. */
-  private static String program() {
-    return ReadmeText.code("classify-rows.java.txt")
+  private static String program(Dl4jAnswerCode answer) {
+    return answer
+        .complete(ReadmeText.code("classify-rows.java.txt"), PRINT_CLASS)
         .replace("GAP_WORDS", literals(CellWords.gaps()))
         .replace("YES_WORDS", literals(CellWords.yes()))
         .replace("NO_WORDS", literals(CellWords.no()))

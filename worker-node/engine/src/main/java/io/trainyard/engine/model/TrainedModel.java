@@ -4,41 +4,77 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.familiarity.Familiarity;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** A trained network with its provenance. Not thread-safe. */
+/**
+ * One or several trained networks with their provenance. The model's answer is the mean of theirs.
+ * Not thread-safe.
+ */
 public final class TrainedModel {
   private static final int MAX_BATCH = 256;
 
   /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
   private static final int MAX_BATCH_NUMBERS = MAX_BATCH * 28 * 28;
 
-  private final Network network;
+  private final List<Network> networks;
   private final ModelProvenance provenance;
+  private final Map<Attachment, byte[]> attachments;
+  private final @Nullable Familiarity familiarity;
 
   public TrainedModel(Network network, ModelProvenance provenance) {
-    this.network = network;
-    this.provenance = provenance;
+    this(List.of(network), provenance);
+  }
+
+  /**
+   * Creates a model that owns the networks.
+   *
+   * @param networks all with the same layout
+   * @param provenance its number of networks is replaced
+   */
+  public TrainedModel(List<Network> networks, ModelProvenance provenance) {
+    this(networks, provenance, Map.of(), null);
+  }
+
+  private TrainedModel(
+      List<Network> networks,
+      ModelProvenance provenance,
+      Map<Attachment, byte[]> attachments,
+      @Nullable Familiarity familiarity) {
+    if (networks.stream().map(Network::layout).distinct().count() != 1) {
+      throw new IllegalArgumentException("a model has networks of one layout");
+    }
+    this.networks = List.copyOf(networks);
+    this.provenance = provenance.withNetworks(networks.size());
+    this.attachments = attachments;
+    this.familiarity = familiarity;
   }
 
   /**
    * A model that only makes predictions; the state that learning needs is not created.
    *
-   * @param parameters writes the parameters straight into the network's memory
+   * @param parameters called for each network in turn; writes straight into its memory
    */
   public static TrainedModel forPrediction(ModelProvenance provenance, ParameterReader parameters)
       throws IOException {
-    if (provenance.layout().parameters() > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
+    if (provenance.totalParameters() > NetworkLayout.MAX_TRAINABLE_PARAMETERS) {
       throw tooLargeForPrediction();
     }
-    Network network = Network.initialise(provenance.layout(), provenance.hyperparameters());
+    List<Network> networks = new ArrayList<>();
     try {
-      parameters.readInto(network.liveParameters());
-      return new TrainedModel(network, provenance);
+      for (int i = 0; i < provenance.networkCount(); i++) {
+        networks.add(Network.initialise(provenance.layout(), provenance.hyperparameters()));
+        parameters.readInto(networks.get(i).liveParameters());
+      }
+      return new TrainedModel(networks, provenance);
     } catch (IOException | RuntimeException e) {
-      network.release();
+      networks.forEach(Network::release);
       throw e;
     }
   }
@@ -60,11 +96,47 @@ public final class TrainedModel {
 
   /** Frees the native memory at once; the model cannot be used afterwards. */
   public void release() {
-    network.release();
+    networks.forEach(Network::release);
   }
 
+  /** The only network, or the first of several. */
   public Network network() {
-    return network;
+    return networks.get(0);
+  }
+
+  public List<Network> networks() {
+    return networks;
+  }
+
+  /** The same networks, not copies, with another provenance. */
+  public TrainedModel with(ModelProvenance changed) {
+    return new TrainedModel(networks, changed, attachments, familiarity);
+  }
+
+  /** The same networks, not copies, with a test for unfamiliar items. */
+  public TrainedModel with(Familiarity test) {
+    return new TrainedModel(networks, provenance, attachments, test);
+  }
+
+  /** Null for checkpoints, for models of older versions, and if there were too few items. */
+  public @Nullable Familiarity familiarity() {
+    return familiarity;
+  }
+
+  /** The same networks, not copies, with one more entry for the model's file. */
+  public TrainedModel with(Attachment attachment, byte[] json) {
+    if (json.length > Attachment.MAX_BYTES) {
+      throw new IllegalArgumentException(attachment.entry() + " has " + json.length + " bytes");
+    }
+    Map<Attachment, byte[]> more = new EnumMap<>(Attachment.class);
+    more.putAll(attachments);
+    more.put(attachment, json);
+    return new TrainedModel(networks, provenance, more, familiarity);
+  }
+
+  /** In the order of the enum. */
+  Map<Attachment, byte[]> attachments() {
+    return attachments;
   }
 
   public ModelProvenance provenance() {
@@ -100,7 +172,7 @@ public final class TrainedModel {
    * @throws IllegalArgumentException if an item has another size
    */
   public float[][] predictNumbers(List<float[]> items) {
-    int size = network.layout().itemShape().size();
+    int size = network().layout().itemShape().size();
     for (float[] item : items) {
       if (item.length != size) {
         throw new IllegalArgumentException("an item has " + size + " numbers, not " + item.length);
@@ -117,17 +189,33 @@ public final class TrainedModel {
 
   /** How many items go through the network together; fewer if they are large. */
   public int batchSize() {
-    int fitting = MAX_BATCH_NUMBERS / network.layout().itemShape().size();
+    int fitting = MAX_BATCH_NUMBERS / network().layout().itemShape().size();
     return Math.min(MAX_BATCH, Integer.highestOneBit(Math.max(1, fitting)));
   }
 
   private void predict(List<float[]> items, float[][] into, int first) {
-    Batch batch = network.newBatch(items.size());
+    Batch batch = network().newBatch(items.size());
     items.forEach(batch::add);
-    float[] flat = network.predict(batch);
-    int classes = network.layout().target().outputs();
+    float[] flat = meanAnswers(networks, batch);
+    int classes = network().layout().target().outputs();
     for (int i = 0; i < items.size(); i++) {
-      into[first + i] = Arrays.copyOfRange(flat, i * classes, (i + 1) * classes);
+      into[first + i] =
+          provenance.calibrated(Arrays.copyOfRange(flat, i * classes, (i + 1) * classes));
     }
+  }
+
+  /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
+  public static float[] meanAnswers(List<Network> networks, Batch batch) {
+    float[] mean = networks.get(0).predict(batch).clone();
+    for (Network other : networks.subList(1, networks.size())) {
+      float[] answers = other.predict(batch);
+      for (int i = 0; i < mean.length; i++) {
+        mean[i] += answers[i];
+      }
+    }
+    for (int i = 0; i < mean.length; i++) {
+      mean[i] /= networks.size();
+    }
+    return mean;
   }
 }

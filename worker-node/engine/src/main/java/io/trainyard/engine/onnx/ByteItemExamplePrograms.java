@@ -13,9 +13,7 @@ final class ByteItemExamplePrograms {
       import onnxruntime
 
       item = np.fromfile(sys.argv[1], dtype=np.uint8).reshape(1, SHAPE)
-      model = onnxruntime.InferenceSession("model.onnx")
-      label, probabilities = model.run(None, {"items": item})
-      print(label[0], probabilities[0].max())
+      inputs = {"items": item}
       """;
 
   private static final String JAVA_SCRIPT =
@@ -24,9 +22,7 @@ final class ByteItemExamplePrograms {
       import * as ort from "onnxruntime-node";
 
       const item = new ort.Tensor("uint8", new Uint8Array(readFileSync(process.argv[2])), [1, SHAPE]);
-      const model = await ort.InferenceSession.create("model.onnx");
-      const { label, probabilities } = await model.run({ items: item });
-      console.log(label.data[0], Math.max(...probabilities.data));
+      const inputs = { items: item };
       """;
 
   private static final String JAVA =
@@ -43,12 +39,7 @@ final class ByteItemExamplePrograms {
           var runtime = OrtEnvironment.getEnvironment();
           var item = OnnxTensor.createTensor(
               runtime, ByteBuffer.allocateDirect(bytes.length).put(bytes).flip(), new long[] {1, SHAPE}, OnnxJavaType.UINT8);
-          var answer = runtime.createSession("model.onnx").run(Map.of("items", item));
-          float[] probabilities = ((float[][]) answer.get(1).getValue())[0];
-          System.out.println(((String[]) answer.get(0).getValue())[0] + " "
-              + IntStream.range(0, probabilities.length).mapToDouble(i -> probabilities[i]).max().getAsDouble());
-        }
-      }
+          var inputs = Map.of("items", item);
       """;
 
   private ByteItemExamplePrograms() {}

@@ -17,11 +17,6 @@ final class ByteItemInput {
     return items.pictureChannels() > 0 ? "pictures" : "items";
   }
 
-  /** Adds the input and returns the items as the network takes them. */
-  static String add(OnnxGraph graph, NetworkLayout layout) {
-    return inNetworkOrder(graph, layout, scaled(graph, layout.itemShape()));
-  }
-
   /** Adds the input and returns its numbers as floats from 0 to 1. */
   static String scaled(OnnxGraph graph, ItemShape shape) {
     String bytes = graph.input(nameFor(shape), TensorType.UINT8, shape.dimensions());
@@ -30,7 +25,8 @@ final class ByteItemInput {
     return graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
   }
 
-  private static String inNetworkOrder(OnnxGraph graph, NetworkLayout layout, String items) {
+  /** Returns the items as the network takes them. */
+  static String inNetworkOrder(OnnxGraph graph, NetworkLayout layout, String items) {
     List<Integer> network = layout.networkShape();
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> graph.add("Flatten", List.of(items));

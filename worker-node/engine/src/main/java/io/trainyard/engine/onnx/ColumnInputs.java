@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -14,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The inputs for a table: one for each column, or for many columns one for all numbers and one for
- * all texts, because each input of a graph costs time. NaN and empty texts are gaps.
+ * all texts, because each input of a graph costs time. NaN, numbers that no network can compute
+ * with, and empty texts are gaps.
  */
 final class ColumnInputs {
   /** The largest number of columns that have an input each. */
@@ -94,9 +96,14 @@ final class ColumnInputs {
             "Cast",
             List.of(graph.add("Div", List.of(centred, deviations))),
             OnnxAttribute.of("to", TensorType.FLOAT.number()));
-    // NaN for NaN and for infinite numbers, 0 for all others.
-    String gaps = graph.add("IsNaN", List.of(graph.add("Sub", List.of(scaled, scaled))));
-    return graph.add("Where", List.of(gaps, standardisedFills(), scaled));
+    // False for NaN, too.
+    String usable =
+        graph.add(
+            "Less",
+            List.of(
+                graph.add("Abs", List.of(scaled)),
+                graph.floats(List.of(), (float) PredictionRowEncoder.FARTHEST)));
+    return graph.add("Where", List.of(usable, scaled, standardisedFills()));
   }
 
   private String standardisedFills() {

@@ -4,13 +4,17 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.engine.archive.StoredZipWriter;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.Dl4jAnswerCode;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.ReadmeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import onnx.Onnx.ModelProto;
@@ -27,9 +31,9 @@ public final class ModelWithEncoder {
       """
       # %s model behind an encoder, trained by Trainyard
 
-      This model distinguishes %d classes in two steps. `encoder.onnx` turns an item into %d numbers, and the
-      DL4J network in this zip turns these into probabilities. `labels.txt` lists the classes, one per line, in
-      the order of the network's outputs. `provenance.json` records how the model was trained.
+      %s `provenance.json` records how the model was trained.
+      The model has two steps: `encoder.onnx` turns an item into %d numbers, and the DL4J network in this zip turns
+      these into the answer.
       `trainyard model export --format onnx` gives both steps as one graph, also for Python and JavaScript.
 
       | `encoder.onnx` | name | type | shape |
@@ -48,24 +52,31 @@ public final class ModelWithEncoder {
       java -cp CLASSPATH Classify.java%s
       ```
 
-      It prints the most probable class and its probability.
+      It prints %s.
 
       ```java
       %s```
       """;
 
-  /** Takes the place of the lines that ask the whole graph in the program for ONNX. */
   private static final String ANSWER =
       """
+          var answer = runtime.createSession("encoder.onnx").run(inputs);
           var features = org.nd4j.linalg.factory.Nd4j.createFromArray((float[][]) answer.get(0).getValue());
           var network = new org.deeplearning4j.nn.multilayer.MultiLayerNetwork(
               org.deeplearning4j.nn.conf.MultiLayerConfiguration.fromJson(
                   java.nio.file.Files.readString(java.nio.file.Path.of("configuration.json"))),
-              org.nd4j.linalg.factory.Nd4j.readBinary(new java.io.File("coefficients.bin")));
-          var output = network.output(features);
-          var labels = java.nio.file.Files.readAllLines(java.nio.file.Path.of("labels.txt"));
-          System.out.println(labels.get(output.argMax(1).getInt(0)) + " " + output.maxNumber());
+              org.nd4j.linalg.factory.Nd4j.readBinary(new java.io.File("coefficients.bin")));%s
+          var output = %s(features);
+          %s
       """;
+
+  private static final String FURTHER_PARAMETERS =
+      "org.nd4j.linalg.factory.Nd4j.readBinary(new java.io.File(\"coefficients-\" + i + \".bin\"))";
+
+  private static final String PRINT_CLASS =
+      """
+      var labels = java.nio.file.Files.readAllLines(java.nio.file.Path.of("labels.txt"));
+          System.out.println(labels.get(output.argMax(1).getInt(0)) + " " + output.maxNumber());""";
 
   private ModelWithEncoder() {}
 
@@ -82,17 +93,20 @@ public final class ModelWithEncoder {
     ModelProvenance provenance = ModelFile.check(modelFile);
     ModelProto encoder = OnnxConverter.encoder(provenance, preparation, weights);
     Map<String, Path> tokenizer = OnnxPackage.tokenizer(provenance, weights);
-    String program = program(OnnxPackage.programs(provenance, preparation).java());
+    String program = program(provenance, preparation);
     StoredZipWriter zip = new StoredZipWriter(to);
-    copyAllButReadme(modelFile, zip);
-    OnnxPackage.add(zip, README, readme(provenance, preparation, program));
+    Set<String> entries = copyAllButReadme(modelFile, zip);
+    OnnxPackage.add(
+        zip, README, readme(provenance, preparation, program) + ReadmeText.otherEntries(entries));
     OnnxPackage.add(zip, "Classify.java", program);
     zip.add("encoder.onnx", encoder::writeTo);
     OnnxPackage.addFilesOfPrograms(zip, preparation, tokenizer);
     zip.finish();
   }
 
-  private static void copyAllButReadme(Path modelFile, StoredZipWriter zip) throws IOException {
+  /** Returns the names of the entries. */
+  private static Set<String> copyAllButReadme(Path modelFile, StoredZipWriter zip)
+      throws IOException {
     try (ZipFile model = new ZipFile(modelFile.toFile())) {
       for (ZipEntry entry : model.stream().filter(e -> !e.getName().equals(README)).toList()) {
         zip.add(
@@ -103,15 +117,15 @@ public final class ModelWithEncoder {
               }
             });
       }
+      return model.stream().map(ZipEntry::getName).collect(Collectors.toSet());
     }
   }
 
-  private static String program(String forOnnx) {
-    StringBuilder program = new StringBuilder(forOnnx);
-    int answer = program.lastIndexOf("    float[] probabilities = ");
-    program.replace(answer, program.indexOf("  }\n", answer), ANSWER);
-    int file = program.lastIndexOf("model.onnx", answer);
-    return program.replace(file, file + "model".length(), "encoder").toString();
+  private static String program(ModelProvenance provenance, Preparation preparation) {
+    Dl4jAnswerCode code = new Dl4jAnswerCode(provenance);
+    String answer =
+        ANSWER.formatted(code.setUp(FURTHER_PARAMETERS), code.method(), code.print(PRINT_CLASS));
+    return OnnxPackage.beginnings(provenance, preparation).followedBy("", "", answer).wholeJava();
   }
 
   private static String readme(
@@ -122,7 +136,7 @@ public final class ModelWithEncoder {
             .isPresent();
     return TEXT.formatted(
         provenance.model(),
-        provenance.classes(),
+        ReadmeText.purpose(provenance),
         provenance.layout().itemShape().size(),
         OnnxReadme.inputRows(provenance, preparation),
         OnnxReadme.aboutItems(provenance, preparation),
@@ -131,6 +145,7 @@ public final class ModelWithEncoder {
         OnnxReadme.ONNX_RUNTIME,
         tokens ? ", " + OnnxReadme.TOKENIZERS : "",
         OnnxReadme.argument(provenance, preparation),
+        ReadmeText.printed(provenance),
         program);
   }
 }

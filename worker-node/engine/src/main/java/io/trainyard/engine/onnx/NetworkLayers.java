@@ -4,6 +4,7 @@ import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
@@ -12,11 +13,17 @@ import org.deeplearning4j.nn.conf.layers.FeedForwardLayer;
 import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.deeplearning4j.nn.conf.layers.Layer;
 import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
+import org.deeplearning4j.nn.conf.layers.Upsampling2D;
+import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
 import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
 import org.deeplearning4j.nn.conf.preprocessor.CnnToFeedForwardPreProcessor;
+import org.deeplearning4j.nn.conf.preprocessor.FeedForwardToCnnPreProcessor;
 import org.nd4j.linalg.activations.IActivation;
+import org.nd4j.linalg.activations.impl.ActivationIdentity;
 import org.nd4j.linalg.activations.impl.ActivationReLU;
+import org.nd4j.linalg.activations.impl.ActivationSELU;
 import org.nd4j.linalg.activations.impl.ActivationSoftmax;
+import org.nd4j.linalg.activations.impl.ActivationTanH;
 import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
@@ -44,7 +51,12 @@ final class NetworkLayers {
       if (network.getInputPreProcess(i) instanceof CnnToFeedForwardPreProcessor) {
         tensor = graph.add("Flatten", List.of(tensor));
       }
-      tensor = layers.add(network.getConf(i).getLayer(), tensor);
+      Layer layer = network.getConf(i).getLayer();
+      tensor =
+          layer instanceof Upsampling2D copies
+                  && network.getInputPreProcess(i) instanceof FeedForwardToCnnPreProcessor columns
+              ? layers.repeated(tensor, columns.getNumChannels(), copies.getSize()[1])
+              : layers.add(layer, tensor);
     }
     if (layers.parameters.hasRemaining()) {
       throw new IllegalArgumentException("the network has fewer parameters than were given");
@@ -69,10 +81,26 @@ final class NetworkLayers {
           OnnxAttribute.of("kernel_shape", longs(pooling.getKernelSize())),
           OnnxAttribute.of("strides", longs(pooling.getStride())));
     }
+    if (layer instanceof ElementWiseMultiplicationLayer scales) {
+      return activated(scales, scaled(scales, input));
+    }
     if (layer instanceof FeedForwardLayer dense) {
       return activated(dense, dense(dense, input));
     }
     throw new IllegalArgumentException("no ONNX for " + layer.getClass().getSimpleName());
+  }
+
+  /** Puts copies of each column side by side. */
+  private String repeated(String input, long columns, int copies) {
+    long[] sources = LongStream.range(0, columns * copies).map(i -> i / copies).toArray();
+    return graph.add(
+        "Gather", List.of(input, graph.integers(sources)), OnnxAttribute.of("axis", 1));
+  }
+
+  private String scaled(ElementWiseMultiplicationLayer layer, String input) {
+    int size = (int) layer.getNOut();
+    String product = graph.add("Mul", List.of(input, graph.floats(List.of(size), next(size))));
+    return graph.add("Add", List.of(product, graph.floats(List.of(size), next(size))));
   }
 
   private String dense(FeedForwardLayer layer, String input) {
@@ -137,12 +165,21 @@ final class NetworkLayers {
   }
 
   private String activated(BaseLayer layer, String input) {
-    return graph.add(operator(layer.getActivationFn()), List.of(input));
+    IActivation activation = layer.getActivationFn();
+    return activation instanceof ActivationIdentity
+        ? input
+        : graph.add(operator(activation), List.of(input));
   }
 
   private static String operator(IActivation activation) {
     if (activation instanceof ActivationReLU) {
       return "Relu";
+    }
+    if (activation instanceof ActivationTanH) {
+      return "Tanh";
+    }
+    if (activation instanceof ActivationSELU) {
+      return "Selu";
     }
     if (activation instanceof ActivationSoftmax) {
       return "Softmax";

@@ -3,10 +3,12 @@ package io.trainyard.engine.onnx;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.model.Remarks;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -14,12 +16,15 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.Temperature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onnx.Onnx.ModelProto;
+import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 
 /** Converts a trained model to the content of an ONNX file. */
 final class OnnxConverter {
@@ -37,16 +42,50 @@ final class OnnxConverter {
     OnnxGraph graph =
         provenance.embedding().isPresent() ? OnnxGraph.forEncoders() : new OnnxGraph();
     String items = items(graph, provenance, preparation, weights);
-    String probabilities =
-        NetworkLayers.add(
+    String answers =
+        calibrated(
             graph,
-            NetworkConfiguration.of(layout, provenance.hyperparameters()),
-            model.values(),
-            items);
-    graph.output("label", labels(graph, provenance, probabilities), TensorType.STRING, List.of());
-    graph.output(
-        "probabilities", probabilities, TensorType.FLOAT, List.of(layout.target().outputs()));
+            meanAnswers(graph, model, ByteItemInput.inNetworkOrder(graph, layout, items)),
+            provenance);
+    if (layout.target() instanceof Numbers numbers) {
+      NumberOutputs.add(graph, answers, numbers.label().targets(), provenance.rangeMargin());
+    } else {
+      graph.output("label", labels(graph, model, answers), TensorType.STRING, List.of());
+      graph.output("probabilities", answers, TensorType.FLOAT, List.of(layout.target().outputs()));
+    }
+    Familiarity test = model.familiarity();
+    if (test != null) {
+      String rows = graph.add("Flatten", List.of(items));
+      graph.output(
+          Remarks.UNFAMILIAR,
+          test.addTo(graph, rows, provenance.preparation()),
+          TensorType.BOOL,
+          List.of());
+    }
     return graph.toModel(provenance.versions().trainyard(), metadata(provenance));
+  }
+
+  private static String meanAnswers(OnnxGraph graph, ModelParameters model, String items) {
+    ModelProvenance provenance = model.provenance();
+    MultiLayerConfiguration layers =
+        NetworkConfiguration.of(provenance.layout(), provenance.hyperparameters());
+    List<String> answers =
+        model.networks().stream().map(one -> NetworkLayers.add(graph, layers, one, items)).toList();
+    return answers.size() == 1 ? answers.get(0) : graph.add("Mean", answers);
+  }
+
+  private static String calibrated(OnnxGraph graph, String answers, ModelProvenance provenance) {
+    Double temperature = provenance.temperature();
+    if (temperature == null) {
+      return answers;
+    }
+    String positive =
+        graph.add("Max", List.of(answers, graph.floats(List.of(), Temperature.MIN_PROBABILITY)));
+    String sums = graph.add("Log", List.of(positive));
+    return graph.add(
+        "Softmax",
+        List.of(
+            graph.add("Div", List.of(sums, graph.floats(List.of(), temperature.floatValue())))));
   }
 
   /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */
@@ -59,6 +98,9 @@ final class OnnxConverter {
     return graph.toModel(provenance.versions().trainyard(), Map.of());
   }
 
+  /**
+   * Adds the inputs, and returns the numbers that the network receives, in the order of an item.
+   */
   private static String items(
       OnnxGraph graph, ModelProvenance provenance, Preparation preparation, WeightsSource weights)
       throws IOException {
@@ -71,17 +113,34 @@ final class OnnxConverter {
     }
     return preparation instanceof TablePreparation table
         ? ColumnInputs.add(graph, table)
-        : ByteItemInput.add(graph, provenance.layout());
+        : ByteItemInput.scaled(graph, provenance.layout().itemShape());
   }
 
-  private static String labels(OnnxGraph graph, ModelProvenance provenance, String probabilities) {
-    String best =
-        graph.add(
-            "ArgMax",
-            List.of(probabilities),
-            OnnxAttribute.of("axis", 1),
-            OnnxAttribute.of("keepdims", 0));
-    return graph.add("Gather", List.of(graph.texts(provenance.labels()), best));
+  private static String labels(OnnxGraph graph, ModelParameters model, String probabilities) {
+    Double threshold = model.threshold();
+    String chosen =
+        threshold == null
+            ? mostProbable(graph, probabilities)
+            : byThreshold(graph, probabilities, threshold);
+    return graph.add("Gather", List.of(graph.texts(model.provenance().labels()), chosen));
+  }
+
+  private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {
+    String second =
+        graph.add("Gather", List.of(probabilities, graph.integers(1)), OnnxAttribute.of("axis", 1));
+    String reached =
+        graph.add("GreaterOrEqual", List.of(second, graph.floats(List.of(), (float) threshold)));
+    String classes =
+        graph.add("Cast", List.of(reached), OnnxAttribute.of("to", TensorType.INT64.number()));
+    return graph.add("Reshape", List.of(classes, graph.integers(-1)));
+  }
+
+  private static String mostProbable(OnnxGraph graph, String probabilities) {
+    return graph.add(
+        "ArgMax",
+        List.of(probabilities),
+        OnnxAttribute.of("axis", 1),
+        OnnxAttribute.of("keepdims", 0));
   }
 
   /** The class names in the order of the probabilities, and where the model comes from. */

@@ -41,15 +41,16 @@ public final class OnnxPackage {
   public static void write(
       ModelParameters model, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
-    ExamplePrograms programs = programs(model.provenance(), preparation);
+    ExamplePrograms programs =
+        new AnswerCode(model).addTo(beginnings(model.provenance(), preparation));
     ModelProto graph = OnnxConverter.of(model, preparation, weights);
     Map<String, Path> tokenizer = tokenizer(model.provenance(), weights);
     StoredZipWriter zip = new StoredZipWriter(to);
     zip.add("model.onnx", graph::writeTo);
-    add(zip, "README.md", OnnxReadme.of(model.provenance(), preparation, programs));
+    add(zip, "README.md", OnnxReadme.of(model, preparation, programs));
     add(zip, "classify.py", programs.python());
     add(zip, "classify.mjs", programs.javaScript());
-    add(zip, "Classify.java", programs.java());
+    add(zip, "Classify.java", programs.wholeJava());
     addFilesOfPrograms(zip, preparation, tokenizer);
     zip.finish();
   }
@@ -74,7 +75,8 @@ public final class OnnxPackage {
     }
   }
 
-  static ExamplePrograms programs(ModelProvenance provenance, Preparation preparation) {
+  /** The example programs up to the point where they ask the model. */
+  static ExamplePrograms beginnings(ModelProvenance provenance, Preparation preparation) {
     ExamplePrograms programs = programs(new ItemShape(provenance.itemShape()), preparation);
     return provenance.embedding().orElse(null) instanceof TextEmbedding texts
         ? new TextExamplePrograms(texts).addTo(programs)

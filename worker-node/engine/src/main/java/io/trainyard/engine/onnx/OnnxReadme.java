@@ -4,13 +4,17 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.Remarks;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +33,12 @@ final class OnnxReadme {
       # %s model as ONNX
 
       `model.onnx` runs with [ONNX Runtime](https://onnxruntime.ai) 1.16 or later. It contains the scaling of
-      the inputs and the names of the classes.
+      the inputs and %s.
 
       | | name | type | shape |
       |---|---|---|---|
       %s
-      | output | `%s` | text | items |
-      | output | `%s` | float32 | items x %d |
-
-      The label is the most probable class. The probabilities have these classes, in this order: %s.
+      %s
 
       %s
 
@@ -62,9 +63,27 @@ final class OnnxReadme {
       %s```
       """;
 
+  private static final String CLASS_OUTPUTS =
+      """
+      | output | `%s` | text | items |
+      | output | `%s` | float32 | items x %d |
+      """;
+
+  private static final String ABOUT_CLASSES =
+      "The label is %s. The probabilities%s have these classes, in this order: %s.";
+
+  private static final String ABOUT_UNFAMILIAR =
+      """
+
+
+      `%s` is true for an item that is unlike the training data; the programs then print that word after the
+      answer. For this test, the graph contains the lowest and highest value of each column, or means of at least
+      five training items, but no training item.""";
+
   private OnnxReadme() {}
 
-  static String of(ModelProvenance provenance, Preparation preparation, ExamplePrograms programs) {
+  static String of(ModelParameters model, Preparation preparation, ExamplePrograms programs) {
+    ModelProvenance provenance = model.provenance();
     ItemShape shape = new ItemShape(provenance.itemShape());
     Optional<TextInputs> texts = textInputs(provenance);
     boolean tokens = texts.flatMap(inputs -> inputs.step().encoder()).isPresent();
@@ -73,11 +92,9 @@ final class OnnxReadme {
     String argument = argument(provenance, preparation);
     return TEXT.formatted(
         provenance.model(),
+        NumberLabel.of(preparation) == null ? "the names of the classes" : "of the answer",
         inputRows(provenance, preparation),
-        outputName("label", preparation),
-        outputName("probabilities", preparation),
-        provenance.classes(),
-        provenance.labels().stream().map(OnnxReadme::plain).collect(Collectors.joining(", ")),
+        outputs(model, preparation),
         aboutItems(provenance, preparation),
         pictures ? " pillow" : tokens ? " tokenizers" : "",
         argument,
@@ -94,7 +111,45 @@ final class OnnxReadme {
             ? ". The picture must have %d x %d pixels already"
                 .formatted(shape.length(1), shape.length(0))
             : tokens ? ", and " + TOKENIZERS + " with its dependencies" : "",
-        programs.java());
+        programs.wholeJava());
+  }
+
+  private static String outputs(ModelParameters model, Preparation preparation) {
+    boolean number = NumberLabel.of(preparation) != null;
+    String rows =
+        number
+            ? PredictedNumber.COLUMNS.stream()
+                .map(
+                    name ->
+                        "| output | `"
+                            + outputName(name, preparation)
+                            + "` | float64 | items x 1 |\n")
+                .collect(Collectors.joining())
+            : CLASS_OUTPUTS.formatted(
+                outputName("label", preparation),
+                outputName("probabilities", preparation),
+                model.provenance().classes());
+    String about = number ? NumberOutputs.ABOUT : aboutClasses(model);
+    String mark = outputName(Remarks.UNFAMILIAR, preparation);
+    return model.familiarity() == null
+        ? rows + "\n" + about
+        : rows
+            + "| output | `"
+            + mark
+            + "` | bool | items |\n\n"
+            + about
+            + ABOUT_UNFAMILIAR.formatted(mark);
+  }
+
+  private static String aboutClasses(ModelParameters model) {
+    List<String> labels = model.provenance().labels().stream().map(OnnxReadme::plain).toList();
+    return ABOUT_CLASSES.formatted(
+        model.threshold() == null
+            ? "the most probable class"
+            : "%s from a probability of %s, and else %s"
+                .formatted(labels.get(1), model.threshold(), labels.get(0)),
+        model.provenance().temperature() == null ? "" : " are calibrated, and",
+        String.join(", ", labels));
   }
 
   static String argument(ModelProvenance provenance, Preparation preparation) {

@@ -21,9 +21,7 @@ final class PictureExamplePrograms {
       from PIL import Image, ImageOps
 
       READ
-      model = onnxruntime.InferenceSession("model.onnx")
-      label, probabilities = model.run(None, {"pictures": np.asarray(GREY)[None]})
-      print(label[0], probabilities[0].max())
+      inputs = {"pictures": np.asarray(GREY)[None]}
       """;
 
   /** Transparent pixels become white, as in RgbPixels. */
@@ -103,10 +101,7 @@ final class PictureExamplePrograms {
         throw new Error("The picture has the colours of a printer. Save it as RGB first.");
       }
       READ
-      const model = await ort.InferenceSession.create("model.onnx");
-      const picture = new ort.Tensor("uint8", PIXELS, [1, SHAPE]);
-      const { label, probabilities } = await model.run({ pictures: picture });
-      console.log(label.data[0], Math.max(...probabilities.data));
+      const inputs = { pictures: new ort.Tensor("uint8", PIXELS, [1, SHAPE]) };
       """;
 
   private static final String JAVA_SCRIPT_STRETCHED =
@@ -194,7 +189,8 @@ final class PictureExamplePrograms {
             JAVA_SCRIPT.replace(
                 "READ", javaScript(fit) + (grey && fit != Fit.DRAWING ? JAVA_SCRIPT_GREY : "")),
             values),
-        PictureJavaProgram.of(shape, preparation));
+        PictureJavaProgram.of(shape, preparation),
+        PictureJavaProgram.end(shape, preparation));
   }
 
   private static String python(Fit fit) {

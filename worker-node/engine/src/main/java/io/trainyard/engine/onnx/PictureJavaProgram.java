@@ -20,15 +20,11 @@ final class PictureJavaProgram {
           }
       """;
 
-  private static final String ANSWER =
+  private static final String INPUTS =
       """
           var runtime = OrtEnvironment.getEnvironment();
           var picture = OnnxTensor.createTensor(runtime, pixels.flip(), new long[] {1, {shape}}, OnnxJavaType.UINT8);
-          var answer = runtime.createSession("model.onnx").run(Map.of("pictures", picture));
-          float[] probabilities = ((float[][]) answer.get(1).getValue())[0];
-          System.out.println(((String[]) answer.get(0).getValue())[0] + " "
-              + IntStream.range(0, probabilities.length).mapToDouble(i -> probabilities[i]).max().getAsDouble());
-        }
+          var inputs = Map.of("pictures", picture);
       """;
 
   /** For pictures of the right size, because scaling them would take too much code here. */
@@ -55,8 +51,7 @@ final class PictureJavaProgram {
           var pixels = ByteBuffer.allocateDirect(values.length);
           IntStream.of(values).forEach(value -> pixels.put((byte) {value}));
       """
-          + ANSWER
-          + "}\n";
+          + INPUTS;
 
   private static final String ANY_SIZE =
       """
@@ -80,10 +75,15 @@ final class PictureJavaProgram {
           var pixels = ByteBuffer.allocateDirect(ROWS * COLUMNS * CHANNELS);
           IntStream.of(prepare(new File(args[0]))).forEach(value -> pixels.put((byte) value));
       """
-          + ANSWER
-          + "\n{methods}}\n";
+          + INPUTS;
 
   private PictureJavaProgram() {}
+
+  /** What follows the statements of {@code main}. */
+  static String end(ItemShape shape, PicturePreparation preparation) {
+    String end = preparation.fit() == Fit.PAD ? "  }\n\n{methods}}\n" : "  }\n}\n";
+    return PictureProgram.complete(end, shape, preparation);
+  }
 
   static String of(ItemShape shape, PicturePreparation preparation) {
     Fit fit = preparation.fit();

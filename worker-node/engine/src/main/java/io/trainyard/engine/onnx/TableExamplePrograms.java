@@ -10,10 +10,7 @@ final class TableExamplePrograms {
       import onnxruntime
 
       row = {CELLS}
-      model = onnxruntime.InferenceSession("model.onnx")
       inputs = {name: np.array([[cell]], str if isinstance(cell, str) else float) for name, cell in row.items()}
-      label, probabilities = model.run(None, inputs)
-      print(label[0], probabilities[0].max())
       """;
 
   private static final String JAVA_SCRIPT =
@@ -25,10 +22,6 @@ final class TableExamplePrograms {
       for (const [name, cell] of Object.entries(row)) {
         inputs[name] = new ort.Tensor(typeof cell === "string" ? "string" : "float64", [cell], [1, 1]);
       }
-      const model = await ort.InferenceSession.create("model.onnx");
-      const answer = await model.run(inputs);
-      const [label, probabilities] = model.outputNames.map((name) => answer[name].data);
-      console.log(label[0], Math.max(...probabilities));
       """;
 
   private static final String JAVA =
@@ -46,12 +39,6 @@ final class TableExamplePrograms {
             Object value = cell[1] instanceof String text ? new String[][] {{text}} : new double[][] {{(double) cell[1]}};
             inputs.put((String) cell[0], OnnxTensor.createTensor(runtime, value));
           }
-          var answer = runtime.createSession("model.onnx").run(inputs);
-          float[] probabilities = ((float[][]) answer.get(1).getValue())[0];
-          System.out.println(((String[]) answer.get(0).getValue())[0] + " "
-              + IntStream.range(0, probabilities.length).mapToDouble(i -> probabilities[i]).max().getAsDouble());
-        }
-      }
       """;
 
   private static final String CELLS = "CELLS";

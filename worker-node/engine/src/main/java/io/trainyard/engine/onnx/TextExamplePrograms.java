@@ -115,25 +115,20 @@ final class TextExamplePrograms {
   }
 
   ExamplePrograms addTo(ExamplePrograms table) {
-    return new ExamplePrograms(
-        "import re\nimport sys\nimport zlib\n"
-            + ifEncoder("from tokenizers import Tokenizer\n")
-            + insert(table.python(), "label, probabilities = ", PYTHON, PYTHON_TOKENS, examples()),
-        "import crc32 from \"crc-32\";\n"
-            + ifEncoder(JAVA_SCRIPT_IMPORTS)
-            + insert(
-                table.javaScript(), "const model = ", JAVA_SCRIPT, JAVA_SCRIPT_TOKENS, examples()),
-        "import static java.nio.charset.StandardCharsets.UTF_8;\n\n"
-            + insert(
-                table.java(),
-                "    var answer = ",
-                JAVA,
-                JAVA_TOKENS,
-                ExampleRowCode.ascii(examples())));
+    return table
+        .precededBy(
+            "import re\nimport sys\nimport zlib\n"
+                + ifEncoder("from tokenizers import Tokenizer\n"),
+            "import crc32 from \"crc-32\";\n" + ifEncoder(JAVA_SCRIPT_IMPORTS),
+            "import static java.nio.charset.StandardCharsets.UTF_8;\n\n")
+        .followedBy(
+            code(PYTHON, PYTHON_TOKENS, examples()),
+            code(JAVA_SCRIPT, JAVA_SCRIPT_TOKENS, examples()),
+            code(JAVA, JAVA_TOKENS, ExampleRowCode.ascii(examples())));
   }
 
-  /** Before the last such line, and with the examples last, because cells may contain anything. */
-  private String insert(String program, String line, String words, String tokens, String examples) {
+  /** The examples come last, because cells may contain anything. */
+  private String code(String words, String tokens, String examples) {
     String code =
         (words + ifEncoder(tokens))
             .replace("{prefix}", new TextInputs(step).prefix())
@@ -143,9 +138,7 @@ final class TextExamplePrograms {
             .replace(
                 "{tokens}", String.valueOf(step.encoder().map(TextEmbedding::maxTokens).orElse(0)))
             .replace("{examples}", examples);
-    return new StringBuilder(program)
-        .insert(program.lastIndexOf(line), "\n" + code + "\n")
-        .toString();
+    return "\n" + code + "\n";
   }
 
   private String examples() {

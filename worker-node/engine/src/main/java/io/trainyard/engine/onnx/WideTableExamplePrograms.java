@@ -22,10 +22,7 @@ final class WideTableExamplePrograms {
           with open(file, encoding="utf-8") as names:
               return np.array([[row.get(name.rstrip("\\n"), gap) for name in names]], kind)
 
-      model = onnxruntime.InferenceSession("model.onnx")
       inputs = {INPUTS}
-      label, probabilities = model.run(None, inputs)
-      print(label[0], probabilities[0].max())
       """;
 
   private static final String JAVA_SCRIPT =
@@ -39,9 +36,6 @@ final class WideTableExamplePrograms {
         return new ort.Tensor(type, names.map((name) => row[name] ?? gap), [1, names.length]);
       };
       const inputs = {INPUTS};
-      const model = await ort.InferenceSession.create("model.onnx");
-      const { label, probabilities } = await model.run(inputs);
-      console.log(label.data[0], Math.max(...probabilities.data));
       """;
 
   private static final String JAVA =
@@ -57,12 +51,6 @@ final class WideTableExamplePrograms {
           var runtime = OrtEnvironment.getEnvironment();
           var inputs = new HashMap<String, OnnxTensor>();
           INPUTS
-          var answer = runtime.createSession("model.onnx").run(inputs);
-          float[] probabilities = ((float[][]) answer.get(1).getValue())[0];
-          System.out.println(((String[]) answer.get(0).getValue())[0] + " "
-              + IntStream.range(0, probabilities.length).mapToDouble(i -> probabilities[i]).max().getAsDouble());
-        }
-      }
       """;
 
   private static final String JAVA_NUMBERS =

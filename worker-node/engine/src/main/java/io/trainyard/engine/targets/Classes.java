@@ -3,6 +3,7 @@ package io.trainyard.engine.targets;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.vectors.Vectors;
 import java.util.Arrays;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
@@ -53,7 +54,7 @@ public record Classes(int count) implements Target {
     }
   }
 
-  @Override
+  /** The loss of the last layer if items count as much as their classes' weights say. */
   public ILossFunction weightedLoss(float[] classWeights) {
     return new LossMCXENT(Nd4j.createFromArray(classWeights));
   }
@@ -103,12 +104,6 @@ public record Classes(int count) implements Target {
   }
 
   int mostProbable(float[] answers, int from) {
-    int best = 0;
-    for (int i = 1; i < count; i++) {
-      if (answers[from + i] > answers[from + best]) {
-        best = i;
-      }
-    }
-    return best;
+    return Vectors.argMax(answers, from, count);
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.engine.targets;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
@@ -9,34 +10,41 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.Map;
 
-/** Stores a score as released checkpoints have it: as a number in the field "accuracy". */
+/**
+ * Stores a score as released checkpoints have it: as a number in the field "accuracy". An error is
+ * an object in that field, so that no version takes it for an accuracy.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
 @JsonProperty("accuracy")
 @JsonSerialize(converter = StoredScore.Writer.class)
 @JsonDeserialize(converter = StoredScore.Reader.class)
 public @interface StoredScore {
-  /** Refuses other metrics, which would be read back as an accuracy. */
-  final class Writer extends StdConverter<Score, Double> {
+  /** Refuses metrics that no target has. */
+  final class Writer extends StdConverter<Score, Object> {
     @Override
-    public Double convert(Score score) {
-      Double accuracy = Score.accuracyOf(score);
-      if (accuracy == null) {
-        throw new IllegalArgumentException("checkpoints have no field for " + score);
-      }
-      return accuracy;
+    public Object convert(Score score) {
+      return switch (score.metric()) {
+        case ACCURACY -> score.value();
+        case ERROR -> Map.of(score.metric().word(), score.value());
+        case LOSS -> throw new IllegalArgumentException("checkpoints have no field for " + score);
+      };
     }
   }
 
-  /** Refuses numbers that are no accuracy. */
-  final class Reader extends StdConverter<Double, Score> {
+  /** Refuses what is neither an accuracy nor an error. */
+  final class Reader extends StdConverter<JsonNode, Score> {
     @Override
-    public Score convert(Double accuracy) {
-      if (!(accuracy >= 0 && accuracy <= 1)) {
-        throw new IllegalArgumentException("an accuracy of " + accuracy);
+    public Score convert(JsonNode stored) {
+      ScoreMetric metric = stored.isObject() ? ScoreMetric.ERROR : ScoreMetric.ACCURACY;
+      JsonNode number = stored.isObject() ? stored.path(metric.word()) : stored;
+      double value = number.isNumber() ? number.doubleValue() : Double.NaN;
+      if (!(value >= 0 && value <= (metric.isShare() ? 1 : Double.MAX_VALUE))) {
+        throw new IllegalArgumentException("an " + metric.word() + " of " + value);
       }
-      return ScoreMetric.ACCURACY.of(accuracy);
+      return metric.of(value);
     }
   }
 }

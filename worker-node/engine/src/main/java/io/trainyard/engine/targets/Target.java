@@ -3,14 +3,14 @@ package io.trainyard.engine.targets;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
+import java.util.List;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
-import org.nd4j.linalg.lossfunctions.ILossFunction;
 
 /**
  * What a network predicts. It decides how labels are encoded, which layer and loss end the network,
  * and how answers are scored; the rest of the engine only passes numbers and scores on. Immutable.
  */
-public sealed interface Target permits Classes {
+public sealed interface Target permits Classes, Numbers {
   /** The numbers in the network's answer for one item. */
   int outputs();
 
@@ -30,9 +30,6 @@ public sealed interface Target permits Classes {
    */
   void encode(Batch batch, float[] answers);
 
-  /** The loss of the last layer if items count as much as their classes' weights say. */
-  ILossFunction weightedLoss(float[] classWeights);
-
   /**
    * Does what the activation of the last layer does: turns an item's sums into its answer, in
    * place.
@@ -50,4 +47,16 @@ public sealed interface Target permits Classes {
   Score score(Batch batch, float[] answers);
 
   Evaluator newEvaluator();
+
+  /** Evaluates answers that were kept with their labels. */
+  default EvaluationResult evaluate(List<HeldOutAnswer> answers) {
+    Evaluator evaluator = newEvaluator();
+    Batch label = new Batch(1, new int[0]);
+    label.add(new float[0]);
+    for (HeldOutAnswer item : answers) {
+      label.labels()[0] = item.label();
+      evaluator.add(label, item.answer());
+    }
+    return evaluator.result();
+  }
 }

@@ -5,6 +5,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.Classes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,10 +18,11 @@ final class ClassWeights {
   private ClassWeights() {}
 
   static boolean isBalanced(Network network) {
-    return network
-        .hyperparameters()
-        .get(HyperparameterCatalog.CLASS_WEIGHTS, network.layout().model())
-        .equals("balanced");
+    return network.layout().target() instanceof Classes
+        && network
+            .hyperparameters()
+            .get(HyperparameterCatalog.CLASS_WEIGHTS, network.layout().model())
+            .equals("balanced");
   }
 
   /**

@@ -39,6 +39,17 @@ final class ExplosionDetector {
     this.recentMean = weight * before + (1 - weight) * epoch.meanLoss();
   }
 
+  /** What it knows. The jobs of a fold pass it on, because one can be shorter than an explosion. */
+  FoldProgress.RecentLosses knowledge() {
+    return new FoldProgress.RecentLosses(recentMean, learned, highBatches);
+  }
+
+  void restore(FoldProgress.RecentLosses known) {
+    recentMean = known.mean();
+    learned = known.learned();
+    highBatches = known.highBatches();
+  }
+
   void add(double lossOfBatch) {
     learned |= recentMean < LEARNED * guessing;
     recentMean += (lossOfBatch - recentMean) / EXPLOSION;
@@ -48,6 +59,10 @@ final class ExplosionDetector {
   }
 
   boolean isFarAboveGuessing(double loss) {
+    return isFarAbove(guessing, loss);
+  }
+
+  static boolean isFarAbove(double guessing, double loss) {
     return loss > guessing + ABOVE_GUESSING;
   }
 

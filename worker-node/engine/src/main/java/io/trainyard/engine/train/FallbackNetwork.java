@@ -5,7 +5,6 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -93,24 +92,20 @@ final class FallbackNetwork implements AutoCloseable {
   }
 
   /**
-   * A copy that counts one iteration more than the diverged training, so that it becomes the newest
-   * checkpoint. Moments that were not kept are zero; Adam's first steps are then up to 6.6 times
-   * the rate, because it corrects for empty moments only at low iteration counts.
+   * A copy for a training that has diverged. Moments that were not kept are zero; Adam's first
+   * steps are then up to 6.6 times the rate, because it corrects for empty moments only at low
+   * iteration counts.
    */
-  Optional<TrainingOutcome.KeptNetwork> asStateAfter(
-      int epochs, long at, double loss, List<AppliedSteering> applied) {
+  Optional<TrainingOutcome.KeptNetwork> asStateAfter(TrainingTally tally, long at, double loss) {
     if (parameters == null) {
       return Optional.empty();
     }
-    TrainingProgress.Divergence cause =
-        new TrainingProgress.Divergence(at, Double.toString(loss), iteration);
-    TrainingProgress end = TrainingProgress.atEndOfEpoch(epochs, at + 1, applied, cause);
+    TrainingProgress end = tally.afterDivergence(at, loss, iteration);
     FloatArray updater =
         moments == null ? FloatArray.zeros(network.liveState().updater().length()) : moments.copy();
-    NetworkState state =
-        new NetworkState(parameters.copy(), updater, Math.toIntExact(at + 1), epochs);
     return Optional.of(
-        new TrainingOutcome.KeptNetwork(new TrainingSnapshot(state, end), iteration));
+        new TrainingOutcome.KeptNetwork(
+            TrainingSnapshot.of(parameters.copy(), updater, end), iteration));
   }
 
   @Override

@@ -42,6 +42,10 @@ final class LossCurve {
     this.endsWithSmallBatch = rest > 0 && 2 * rest < batchSize;
   }
 
+  long iterationsPerEpoch() {
+    return iterationsPerEpoch;
+  }
+
   /** The next round starts at this time, in seconds on a clock that stops for suspensions. */
   void startAt(double now) {
     roundEnd = now;

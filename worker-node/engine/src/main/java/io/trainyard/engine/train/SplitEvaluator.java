@@ -4,27 +4,33 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
-/** Evaluates a network on whole splits. Not thread-safe. */
+/** Evaluates a network, or the mean of several, on whole splits. Not thread-safe. */
 final class SplitEvaluator {
   private static final int BATCH = 256;
 
   /** 16 MB, which is fewer items if they are large. */
   private static final int MOST_NUMBERS = 4 << 20;
 
-  private final Network network;
+  private final List<Network> networks;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
   private final PhaseTimer timer;
   private final Batch batch;
 
   SplitEvaluator(
-      Network network, TrainingListener listener, SuspensionTimer stopSignal, PhaseTimer timer) {
-    this.network = network;
+      List<Network> networks,
+      TrainingListener listener,
+      SuspensionTimer stopSignal,
+      PhaseTimer timer) {
+    Network network = networks.get(0);
+    this.networks = networks;
     this.listener = listener;
     this.stopSignal = stopSignal;
     this.timer = timer;
@@ -32,16 +38,27 @@ final class SplitEvaluator {
     this.batch = network.newBatch(Math.max(1, Math.min(BATCH, fitting)));
   }
 
+  /** Receives the answers, batch by batch. */
+  @FunctionalInterface
+  interface Answers {
+    /** The first item of the batch has this position in the split. */
+    void add(long first, Batch batch, float[] answers);
+  }
+
   /** Returns the result, or empty if the training was stopped. */
-  Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase) throws IOException {
-    listener.phaseStarted(phase);
-    Evaluator results = network.layout().target().newEvaluator();
+  Optional<EvaluationResult> evaluate(SplitData split, TrainingPhase phase, Answers receiver)
+      throws IOException {
+    long position = 0;
+    Evaluator results = networks.get(0).layout().target().newEvaluator();
     try (ItemStream stream = split.inOrder()) {
       while (timer.time(phase, () -> stream.next(batch))) {
         if (stopSignal.isStopRequested()) {
           return Optional.empty();
         }
-        results.add(batch, timer.time(phase, () -> network.predict(batch)));
+        float[] answers = timer.time(phase, () -> TrainedModel.meanAnswers(networks, batch));
+        results.add(batch, answers);
+        receiver.add(position, batch, answers);
+        position += batch.items();
         listener.stepDone(phase);
       }
     }

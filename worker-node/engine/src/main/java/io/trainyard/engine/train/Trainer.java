@@ -36,7 +36,7 @@ public final class Trainer {
     return train(job, listener, stop, steering, HelperWorkers.NONE);
   }
 
-  /** Trains together with other workers, see {@link Round}. */
+  /** Trains together with other workers, see {@link Round}. Folds are trained without them. */
   public TrainingOutcome train(
       TrainingJob job,
       TrainingListener listener,
@@ -44,6 +44,25 @@ public final class Trainer {
       SteeringSource steering,
       HelperWorkers helpers)
       throws IOException {
+    if (job.hyperparameters().folds() > 1) {
+      FoldLearner learner = new FoldLearner(job, "", ticker);
+      return trainFolds(job, listener, stop, steering, learner, FoldWorkers.only(learner));
+    }
     return new TrainingLoop(job, listener, stop, steering, helpers, ticker).run();
+  }
+
+  /**
+   * Trains the folds of a job together with other workers, who do not change the result. Steering
+   * takes effect after the current stretch, and a stopped training is where the last one ended.
+   */
+  public TrainingOutcome trainFolds(
+      TrainingJob job,
+      TrainingListener listener,
+      StopSignal stop,
+      SteeringSource steering,
+      FoldLearner learner,
+      FoldWorkers workers)
+      throws IOException {
+    return new FoldTraining(job, listener, stop, steering, learner, workers, ticker).run();
   }
 }

@@ -2,7 +2,10 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.data.item.ItemGroups;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
@@ -20,6 +23,7 @@ import java.util.Optional;
  *     from the beginning
  * @param recordedSteering steering that an earlier attempt applied; what the state does not contain
  *     is applied again before the same iteration
+ * @param groups the items that belong together
  */
 public record TrainingJob(
     NetworkLayout layout,
@@ -28,13 +32,17 @@ public record TrainingJob(
     SplitData validation,
     SplitData test,
     Optional<TrainingSnapshot> resumeFrom,
-    List<AppliedSteering> recordedSteering) {
+    List<AppliedSteering> recordedSteering,
+    ItemGroups groups) {
   public TrainingJob {
     recordedSteering = List.copyOf(recordedSteering);
     if (training.items() < 1) {
       throw new IllegalArgumentException("there is nothing to learn from");
     }
-    resumeFrom.ifPresent(state -> checkPosition(state, hyperparameters, training));
+    // The job of each fold checks its own position.
+    resumeFrom
+        .filter(state -> state.folds() == null)
+        .ifPresent(state -> checkPosition(state, hyperparameters, training));
   }
 
   /** A training that starts from the beginning. */
@@ -45,7 +53,14 @@ public record TrainingJob(
       SplitData validation,
       SplitData test) {
     return new TrainingJob(
-        layout, hyperparameters, training, validation, test, Optional.empty(), List.of());
+        layout,
+        hyperparameters,
+        training,
+        validation,
+        test,
+        Optional.empty(),
+        List.of(),
+        ItemGroups.none(training.items(), validation.items()));
   }
 
   /**
@@ -87,13 +102,38 @@ public record TrainingJob(
     return resumingFrom(TrainingSnapshot.ofTrainedNetwork(other), List.of());
   }
 
+  public TrainingJob withGroups(ItemGroups known) {
+    return new TrainingJob(
+        layout, hyperparameters, training, validation, test, resumeFrom, recordedSteering, known);
+  }
+
+  /** Whether the network of the best epoch becomes the model. */
+  public boolean keepsBest() {
+    String keep = hyperparameters.get(HyperparameterCatalog.KEEP, layout.model());
+    long patience = hyperparameters.get(HyperparameterCatalog.PATIENCE, layout.model());
+    return keep.equals("best") || (keep.equals("auto") && patience > 0);
+  }
+
+  TrainingProgress startProgress() {
+    return resumeFrom.map(TrainingSnapshot::progress).orElse(TrainingProgress.NONE);
+  }
+
+  public SplitData split(Split split) {
+    return switch (split) {
+      case TRAINING -> training;
+      case VALIDATION -> validation;
+      case TEST -> test;
+    };
+  }
+
   public long iterationsPerEpoch() {
     long batch = hyperparameters.batchSize();
     return (training.items() + batch - 1) / batch;
   }
 
   private TrainingJob with(Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
-    return new TrainingJob(layout, hyperparameters, training, validation, test, state, steering);
+    return new TrainingJob(
+        layout, hyperparameters, training, validation, test, state, steering, groups);
   }
 
   private static void checkPosition(

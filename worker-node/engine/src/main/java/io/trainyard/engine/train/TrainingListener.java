@@ -1,5 +1,9 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Batch;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Receives the events of a training, always on the learning thread, so a listener that blocks also
  * blocks the training. An exception from a listener ends the training.
@@ -13,6 +17,12 @@ public interface TrainingListener {
    * io.trainyard.data.item.ChunkSource#notifying}.
    */
   default void stepDone(TrainingPhase phase) {}
+
+  /** Called for each iteration, with the network's training score if it has one. */
+  default void batchLearned(LearnedBatch batch, @Nullable Score score) {}
+
+  /** Called for each batch of a validation, whose first item has this position in the split. */
+  default void validationAnswered(long first, Batch batch, float[] answers) {}
 
   /**
    * Called after every iteration unless the loss may be exploding, and again after each epoch. The

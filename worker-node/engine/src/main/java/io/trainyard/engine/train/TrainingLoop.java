@@ -1,42 +1,27 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.score.Score;
+import io.trainyard.data.item.Split;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
 import java.io.IOException;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs one training on the calling thread. */
 final class TrainingLoop implements RunningTraining {
-  /**
-   * Between epochs only the number of epochs can change, at the start of an epoch only the learning
-   * rate, and within an epoch both. So a request has the same effect when it is applied again
-   * before the same iteration.
-   */
-  private static final Set<SteerableHyperparameter> BETWEEN_EPOCHS =
-      EnumSet.of(SteerableHyperparameter.EPOCHS);
-
-  private static final Set<SteerableHyperparameter> AT_EPOCHS_START =
-      EnumSet.of(SteerableHyperparameter.LEARNING_RATE);
-  private static final Set<SteerableHyperparameter> WITHIN_EPOCH =
-      EnumSet.allOf(SteerableHyperparameter.class);
-
   private final TrainingJob job;
   private final TrainingListener listener;
   private final SuspensionTimer stopSignal;
   private final PhaseTimer timer;
   private final Network network;
-  private final HyperparameterUpdates updates;
+  private final TrainingTally tally;
   private final LearningRateSchedule schedule;
   private final WorkerShareLearner learner;
   private final RoundLearner rounds;
@@ -44,13 +29,6 @@ final class TrainingLoop implements RunningTraining {
   private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final double previousSeconds;
-  private int epochsDone;
-  private long iteration;
-  private EpochProgress epochProgress;
-  private double lastLoss;
-  private long items;
-  private @Nullable Score trainingScore;
-  private Optional<EvaluationResult> validation;
   private final ValidationHistory validations;
   private final WorkerCounts workers;
   private final ExplosionDetector explosion;
@@ -63,17 +41,14 @@ final class TrainingLoop implements RunningTraining {
       SteeringSource steering,
       HelperWorkers helpers,
       LongSupplier ticker) {
-    TrainingProgress from =
-        job.resumeFrom().map(TrainingSnapshot::progress).orElse(TrainingProgress.NONE);
+    TrainingProgress from = job.startProgress();
     this.job = job;
     this.listener = listener;
     this.stopSignal = new SuspensionTimer(stop, ticker);
     this.timer = new PhaseTimer(ticker);
     this.curve = new LossCurve(job.training().items(), job.hyperparameters().batchSize());
-    this.updates =
-        new HyperparameterUpdates(
-            job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
-    this.network = Network.initialise(job.layout(), updates.hyperparameters());
+    this.network =
+        Network.initialise(job.layout(), from.effectiveHyperparameters(job.hyperparameters()));
     job.resumeFrom().map(TrainingSnapshot::network).ifPresent(this::restore);
     if (!network.isFast()) {
       listener.slowLayersUsed();
@@ -83,19 +58,14 @@ final class TrainingLoop implements RunningTraining {
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
     this.learner = new WorkerShareLearner(network, job.training(), job.hyperparameters(), timer);
     this.rounds = new RoundLearner(network, learner, helpers, timer, ticker);
-    this.splitEvaluator = new SplitEvaluator(network, listener, stopSignal, timer);
+    this.splitEvaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.previousSeconds = from.seconds();
-    this.epochsDone = from.epochsDone();
-    this.iteration = from.iteration();
-    this.epochProgress = from.epoch();
-    this.lastLoss = from.lastLoss();
-    this.items = from.items();
-    this.validation = from.validation();
-    this.validations = new ValidationHistory(job);
+    this.validations = new ValidationHistory(job, network);
+    this.tally = new TrainingTally(job, validations, curve, listener, steering);
     this.workers = new WorkerCounts(helpers, from.workers());
     this.explosion =
-        new ExplosionDetector(job.layout().target().guessingLoss(), lastLoss, epochProgress);
+        new ExplosionDetector(job.layout().target().guessingLoss(), from.lastLoss(), from.epoch());
     this.fallback = new FallbackNetwork(network, explosion);
   }
 
@@ -106,44 +76,62 @@ final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingProgress progress() {
-    return new TrainingProgress(
-        epochsDone,
-        iteration,
-        epochProgress.withSeconds(epochWatch.seconds()),
-        lastLoss,
-        items,
-        learningSeconds(),
-        validation,
-        validations.best(),
-        updates.applied(),
-        workers.changes(),
-        validations.lastImprovement(),
-        null);
+    return tally.progress(epochWatch.seconds(), learningSeconds(), workers.changes());
   }
 
   @Override
   public Hyperparameters hyperparameters() {
-    return updates.hyperparameters();
+    return tally.hyperparameters();
   }
 
   @Override
-  public Network network() {
+  public TrainingSnapshot copyState() {
+    return new TrainingSnapshot(network.state(), progress(), validations.bestParameters());
+  }
+
+  @Override
+  public void release() {
+    network.release();
+  }
+
+  ExplosionDetector explosion() {
+    return explosion;
+  }
+
+  Network network() {
     return network;
-  }
-
-  @Override
-  public @Nullable FloatArray bestParameters() {
-    return validations.bestParameters();
   }
 
   /** Releases the network unless the outcome has it. */
   TrainingOutcome run() throws IOException {
+    return run(this::runEpochs);
+  }
+
+  /** Trains a fold, whose run decides when it ends: neither stops early nor tests. */
+  TrainingOutcome runUntilStopped() throws IOException {
+    return run(
+        () -> {
+          Optional<TrainingOutcome> outcome = Optional.empty();
+          while (outcome.isEmpty() && !isStopped()) {
+            outcome = runEpoch();
+          }
+          return outcome.orElse(new TrainingOutcome.Stopped(this));
+        });
+  }
+
+  private TrainingOutcome run(PhaseTimer.Work<TrainingOutcome> epochs) throws IOException {
+    TrainingProgress from = job.startProgress();
+    TrainingProgress.Divergence before = from.divergence();
     boolean inUse = false;
     try (fallback) {
-      updateFallback(epochProgress.iterations() == 0 ? validation : Optional.empty());
-      Optional<TrainingOutcome> ended =
-          job.resumeFrom().map(TrainingSnapshot::progress).flatMap(this::divergedBefore);
-      TrainingOutcome outcome = ended.isPresent() ? ended.get() : runEpochs();
+      updateFallback(from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
+      TrainingOutcome outcome =
+          before == null
+              ? epochs.run()
+              : TrainingOutcome.Diverged.again(
+                  before,
+                  hyperparameters().learningRate(),
+                  new TrainingSnapshot(network.state(), from));
       inUse = !(outcome instanceof TrainingOutcome.Diverged);
       return outcome;
     } finally {
@@ -153,36 +141,17 @@ final class TrainingLoop implements RunningTraining {
     }
   }
 
-  /** The worker can die after it has stored the kept network, and before the run has failed. */
-  private Optional<TrainingOutcome> divergedBefore(TrainingProgress from) {
-    return Optional.ofNullable(from.divergence())
-        .map(
-            cause ->
-                new TrainingOutcome.Diverged(
-                    cause.iteration(),
-                    Double.parseDouble(cause.loss()),
-                    hyperparameters().learningRate(),
-                    Optional.of(
-                        new TrainingOutcome.KeptNetwork(
-                            new TrainingSnapshot(network.state(), from), cause.keptIteration()))));
-  }
-
   private TrainingOutcome runEpochs() throws IOException {
-    while (hasNextEpoch()) {
+    while (tally.hasNextEpoch()) {
       Optional<TrainingOutcome> outcome = runEpoch();
       if (outcome.isPresent()) {
         return outcome.get();
       }
     }
-    int planned = hyperparameters().epochs();
-    if (epochsDone < planned) {
-      int improvement = Objects.requireNonNull(validations.lastImprovement());
-      listener.stoppedEarly(
-          new EarlyStopReport(
-              epochsDone, planned, iteration, improvement, job.layout().target().metric()));
-    }
+    tally.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = validations.bestParameters();
-    boolean isLast = validations.kept().filter(epoch -> epoch.epoch() < epochsDone).isEmpty();
+    boolean isLast =
+        validations.kept().filter(epoch -> epoch.epoch() < tally.epochsDone()).isEmpty();
     return best == null || isLast ? test() : testInsteadOfLast(best);
   }
 
@@ -201,72 +170,76 @@ final class TrainingLoop implements RunningTraining {
   }
 
   private TrainingOutcome test() throws IOException {
-    Optional<EvaluationResult> test = splitEvaluator.evaluate(job.test(), TrainingPhase.TEST);
+    HeldOutSample sample =
+        HeldOutSample.of(
+            job.validation().items() + job.test().items(), job.layout().target().outputs());
+    List<HeldOutAnswer> heldOut = new ArrayList<>();
+    listener.phaseStarted(TrainingPhase.TEST);
+    Optional<EvaluationResult> test =
+        splitEvaluator.evaluate(
+            job.test(), TrainingPhase.TEST, sample.collectInto(heldOut, Split.TEST));
     if (test.isEmpty()) {
       return new TrainingOutcome.Stopped(this);
     }
     if (explosion.isConfirmedBy(test.get())) {
-      return diverged(iteration, test.get().loss());
+      return diverged(tally.iteration(), test.get().loss());
     }
+    if (splitEvaluator
+        .evaluate(
+            job.validation(), TrainingPhase.TEST, sample.collectInto(heldOut, Split.VALIDATION))
+        .isEmpty()) {
+      return new TrainingOutcome.Stopped(this);
+    }
+    TrainingProgress end = progress();
     return new TrainingOutcome.Finished(
-        network,
-        epochsDone,
-        iteration,
-        lastLoss,
-        validation,
+        List.of(network),
+        end.epochsDone(),
+        end.iteration(),
+        end.lastLoss(),
+        end.validation(),
         validations.kept(),
         test.get(),
-        items / Math.max(1e-9, learningSeconds()),
+        end.itemsPerSecond(),
         hyperparameters(),
         workers.changes(),
-        timer.times());
+        timer.times(),
+        heldOut);
   }
 
   private TrainingOutcome diverged(long at, double loss) {
-    int begun = Math.min(epochsDone + 1, hyperparameters().epochs());
     return new TrainingOutcome.Diverged(
-        at,
-        loss,
-        hyperparameters().learningRate(),
-        fallback.asStateAfter(begun, at, loss, updates.applied()));
+        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(tally, at, loss));
   }
 
   private void updateFallback(Optional<EvaluationResult> result) {
     FloatArray best = validations.bestParameters();
     if (best == null || fallback.hasRoomForMoments()) {
-      fallback.offer(iteration, result);
+      fallback.offer(tally.iteration(), result);
     }
     if (best != null) {
       BestEpoch epoch = validations.best().orElseThrow();
-      long since = (epochsDone - epoch.epoch()) * job.iterationsPerEpoch();
-      fallback.borrow(iteration - epochProgress.iterations() - since, epoch, best);
+      long since = (tally.epochsDone() - epoch.epoch()) * job.iterationsPerEpoch();
+      fallback.borrow(tally.iteration() - tally.epoch().iterations() - since, epoch, best);
     }
-  }
-
-  private boolean hasNextEpoch() {
-    applySteering(BETWEEN_EPOCHS);
-    return epochsDone < hyperparameters().epochs() && !validations.isPatienceUsedUp(epochsDone);
   }
 
   /** Returns an outcome only if the training ended within the epoch. */
   private Optional<TrainingOutcome> runEpoch() throws IOException {
-    if (epochProgress.iterations() < job.iterationsPerEpoch()) {
+    if (tally.iterationsLeftInEpoch() > 0) {
       Optional<TrainingOutcome> outcome = trainEpoch();
       if (outcome.isPresent()) {
-        if (!curve.isComplete()) {
-          reportPoint();
-        }
+        tally.completeCurve();
         return outcome;
       }
     }
     // A ReLU can hide a NaN from the loss.
     if (!network.liveState().parameters().isFinite()) {
-      return Optional.of(diverged(iteration, Double.NaN));
+      return Optional.of(diverged(tally.iteration(), Double.NaN));
     }
     boolean lastChance =
-        epochsDone + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
+        tally.epochsDone() + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
     return explosion.hasExploded(lastChance) && !endsWithBestAnyway()
-        ? Optional.of(diverged(iteration, explosion.recentLoss()))
+        ? Optional.of(diverged(tally.iteration(), explosion.recentLoss()))
         : validate();
   }
 
@@ -282,14 +255,17 @@ final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> validate() throws IOException {
     Optional<EvaluationResult> result = Optional.empty();
     if (job.validation().items() > 0) {
-      result = splitEvaluator.evaluate(job.validation(), TrainingPhase.VALIDATE);
+      listener.phaseStarted(TrainingPhase.VALIDATE);
+      result =
+          splitEvaluator.evaluate(
+              job.validation(), TrainingPhase.VALIDATE, listener::validationAnswered);
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       // An epoch of a tiny dataset can end within the spike of the first steps.
-      boolean finiteCounts = iteration > ExplosionDetector.SPIKE && !endsWithBestAnyway();
+      boolean finiteCounts = tally.iteration() > ExplosionDetector.SPIKE && !endsWithBestAnyway();
       if (finiteCounts ? explosion.isConfirmedBy(result.get()) : result.get().hasDiverged()) {
-        return Optional.of(diverged(iteration, result.get().loss()));
+        return Optional.of(diverged(tally.iteration(), result.get().loss()));
       }
     }
     finishEpoch(result);
@@ -299,23 +275,9 @@ final class TrainingLoop implements RunningTraining {
   private void finishEpoch(Optional<EvaluationResult> result) {
     double seconds = epochWatch.seconds();
     network.epochDone();
-    epochsDone++;
-    lastLoss = epochProgress.meanLoss();
-    epochProgress = EpochProgress.NONE;
     epochWatch.reset();
-    validation = result;
-    result.ifPresent(now -> validations.add(epochsDone, now, network));
+    tally.endEpoch(result, seconds);
     updateFallback(result);
-    boolean ends = validations.isPatienceUsedUp(epochsDone);
-    listener.epochDone(
-        new EpochReport(
-            epochsDone,
-            ends ? epochsDone : hyperparameters().epochs(),
-            iteration,
-            lastLoss,
-            validation,
-            seconds,
-            job.training().items() / Math.max(1e-9, seconds)));
     listener.checkpointPossible(this, true);
   }
 
@@ -328,11 +290,11 @@ final class TrainingLoop implements RunningTraining {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
       curve.startAt(epochWatch.seconds());
-      while (epochProgress.iterations() < job.iterationsPerEpoch()) {
+      while (tally.iterationsLeftInEpoch() > 0) {
         if (isStopped()) {
           return Optional.of(new TrainingOutcome.Stopped(this));
         }
-        applySteering(epochProgress.iterations() == 0 ? AT_EPOCHS_START : WITHIN_EPOCH);
+        applySteering();
         Optional<TrainingOutcome> outcome = trainRound();
         if (outcome.isPresent()) {
           return outcome;
@@ -356,14 +318,14 @@ final class TrainingLoop implements RunningTraining {
       explosion.add(batch.loss());
       fallback.batchDone(batch.loss());
       if (!Double.isFinite(batch.loss())) {
-        return Optional.of(diverged(iteration + 1, batch.loss()));
+        return Optional.of(diverged(tally.iteration() + 1, batch.loss()));
       }
-      count(batch, learner.scoreAt(i));
+      tally.count(batch, learner.scoreAt(i));
       if (explosion.hasExploded(false) && !endsWithBestAnyway()) {
-        return Optional.of(diverged(iteration, explosion.recentLoss()));
+        return Optional.of(diverged(tally.iteration(), explosion.recentLoss()));
       }
     }
-    fallback.roundDone(iteration);
+    fallback.roundDone(tally.iteration());
     if (explosion.isCalm() || endsWithBestAnyway()) {
       listener.checkpointPossible(this, false);
     }
@@ -377,19 +339,16 @@ final class TrainingLoop implements RunningTraining {
   }
 
   private Round nextRound() {
-    int shares = workers.ofNextRound(iteration);
-    long left =
-        Math.min(
-            job.iterationsPerEpoch() - epochProgress.iterations(),
-            updates.iterationsUntilRecorded(iteration + 1));
-    long position = epochsDone * job.iterationsPerEpoch() + epochProgress.iterations();
+    int shares = workers.ofNextRound(tally.iteration());
+    long left = Math.min(tally.iterationsLeftInEpoch(), tally.iterationsUntilSteering());
+    long position = tally.position();
     Hyperparameters now = hyperparameters();
     int length = RoundLength.of(job.layout(), now.batchSize(), shares);
     List<Double> rates =
         LongStream.range(position, position + Math.min(left, length))
             .mapToObj(at -> schedule.rate(now.learningRate(), at, now.epochs()))
             .toList();
-    return new Round(epochsDone + 1, epochProgress.iterations(), shares, rates);
+    return new Round(tally.epochsDone() + 1, tally.epoch().iterations(), shares, rates);
   }
 
   private boolean isStopped() {
@@ -398,46 +357,13 @@ final class TrainingLoop implements RunningTraining {
     return stopRequested;
   }
 
-  private void applySteering(Set<SteerableHyperparameter> keys) {
-    int begun = epochProgress.iterations() > 0 ? epochsDone + 1 : epochsDone;
-    for (AppliedSteering steering : updates.applyDue(keys, iteration + 1, begun)) {
+  private void applySteering() {
+    for (AppliedSteering steering : tally.applySteering()) {
       if (steering.key() == SteerableHyperparameter.LEARNING_RATE) {
-        fallback.offer(iteration, Optional.empty());
+        fallback.offer(tally.iteration(), Optional.empty());
         network.setLearningRate(steering.value());
       }
-      listener.steeringApplied(steering);
     }
-  }
-
-  private void count(LearnedBatch batch, @Nullable Score score) {
-    iteration++;
-    items += batch.items();
-    epochProgress = epochProgress.plusBatch(batch.items(), batch.loss());
-    trainingScore = score;
-    curve.add(batch);
-    listener.stepDone(TrainingPhase.TRAIN);
-    if (curve.isDue(epochProgress.iterations(), totalIterations())) {
-      reportPoint();
-    }
-  }
-
-  private void reportPoint() {
-    LossCurve.Point point = curve.takePoint();
-    listener.iterationReported(
-        new IterationReport(
-            epochsDone + 1,
-            hyperparameters().epochs(),
-            iteration,
-            totalIterations(),
-            point.loss(),
-            point.itemsPerSecond(),
-            trainingScore,
-            point.age()));
-  }
-
-  private long totalIterations() {
-    int epochsToCome = hyperparameters().epochs() - epochsDone;
-    return iteration - epochProgress.iterations() + epochsToCome * job.iterationsPerEpoch();
   }
 
   /**
@@ -448,8 +374,8 @@ final class TrainingLoop implements RunningTraining {
   private boolean skipLearned() throws IOException {
     return learner
         .seek(
-            epochsDone + 1,
-            epochProgress.items(),
+            tally.epochsDone() + 1,
+            tally.epoch().items(),
             () -> {
               listener.stepDone(TrainingPhase.LOAD);
               return isStopped();

@@ -3,10 +3,13 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.score.Score;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** How a training ended. */
 public sealed interface TrainingOutcome {
@@ -22,18 +25,22 @@ public sealed interface TrainingOutcome {
   /**
    * All epochs are finished, or the training has stopped early.
    *
+   * @param networks one for each fold; the model is their mean
    * @param epochs epochs learned
    * @param trainLoss mean of the last epoch
    * @param validation result after the last epoch; empty without a validation split
-   * @param best the epoch after which the network was as it is now; empty if it is simply the last
+   * @param best the epoch after which the network was as it is now; empty if it is simply the last.
+   *     With folds, the mean of their best epochs, and the score of their held-out answers
    * @param imagesPerSecond items learned per second of learning, over all epochs and attempts
    * @param hyperparameters the final values, including all steering
    * @param workers each change of the number of workers; empty if it was always one
    * @param phaseTimes of this attempt; excludes loading the dataset and saving the model, which the
    *     caller does
+   * @param heldOut answers for the validation and test items, and with folds for the training
+   *     items, too; evenly drawn if there are more than 20,000, or more than two million numbers
    */
   record Finished(
-      Network network,
+      List<Network> networks,
       int epochs,
       long iteration,
       double trainLoss,
@@ -43,15 +50,37 @@ public sealed interface TrainingOutcome {
       double imagesPerSecond,
       Hyperparameters hyperparameters,
       List<WorkerCountChange> workers,
-      PhaseTimes phaseTimes)
+      PhaseTimes phaseTimes,
+      List<HeldOutAnswer> heldOut)
       implements TrainingOutcome {
     public Finished {
+      networks = List.copyOf(networks);
       workers = List.copyOf(workers);
+      heldOut = List.copyOf(heldOut);
+    }
+
+    /** The only network, or that of the first fold. */
+    public Network network() {
+      return networks.get(0);
+    }
+
+    /** Of the network as it is now; null without a validation split. */
+    public @Nullable Score validationScore() {
+      return best.map(BestEpoch::score)
+          .or(() -> validation.map(EvaluationResult::score))
+          .orElse(null);
+    }
+
+    /** Of the network as it is now, see {@link EvaluationResult#margin()}. */
+    public @Nullable Double margin() {
+      return best.map(BestEpoch::margin)
+          .or(() -> validation.map(EvaluationResult::margin))
+          .orElse(test.margin());
     }
 
     @Override
     public void release() {
-      network.release();
+      networks.forEach(Network::release);
     }
   }
 
@@ -64,7 +93,7 @@ public sealed interface TrainingOutcome {
 
     @Override
     public void release() {
-      training.network().release();
+      training.release();
     }
   }
 
@@ -76,6 +105,18 @@ public sealed interface TrainingOutcome {
    */
   record Diverged(long iteration, double loss, double learningRate, Optional<KeptNetwork> kept)
       implements TrainingOutcome {
+    /**
+     * The outcome of a training that is resumed from its kept network: a worker can die after it
+     * has stored that, and before the run has failed.
+     */
+    static Diverged again(TrainingProgress.Divergence cause, double rate, TrainingSnapshot kept) {
+      return new Diverged(
+          cause.iteration(),
+          Double.parseDouble(cause.loss()),
+          rate,
+          Optional.of(new KeptNetwork(kept, cause.keptIteration())));
+    }
+
     @Override
     public void release() {
       kept.ifPresent(network -> network.state().network().release());

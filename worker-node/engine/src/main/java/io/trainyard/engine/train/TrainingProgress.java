@@ -128,6 +128,27 @@ public record TrainingProgress(
         null);
   }
 
+  /** The same with only the figures of the validation, so that many folds stay small. */
+  TrainingProgress withoutDetails() {
+    return new TrainingProgress(
+        epochsDone,
+        iteration,
+        epoch,
+        lastLoss,
+        items,
+        seconds,
+        validation.map(EvaluationResult::withoutDetails),
+        best,
+        applied,
+        workers,
+        lastImprovement,
+        divergence);
+  }
+
+  double itemsPerSecond() {
+    return items / Math.max(1e-9, seconds);
+  }
+
   /** The submitted hyperparameters, changed by the steering so far. */
   public Hyperparameters effectiveHyperparameters(Hyperparameters submitted) {
     Hyperparameters steered = submitted;

@@ -2,17 +2,33 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of a training between two steps. Thread-safe as long as nobody changes the arrays, which
- * are not copied.
+ * are not copied. With folds, each array has the numbers of one fold after the other.
  *
  * @param network parameters and the optimizer's moments
  * @param bestParameters after the best epoch; null unless they are to become the model
+ * @param folds null for one network, and if only the networks of the folds are known
  */
 public record TrainingSnapshot(
-    NetworkState network, TrainingProgress progress, @Nullable FloatArray bestParameters) {
+    NetworkState network,
+    TrainingProgress progress,
+    @Nullable FloatArray bestParameters,
+    @Nullable Folds folds) {
+  /**
+   * What the folds of a training have beside their networks.
+   *
+   * @param answers the held-out answers of one fold after the other
+   */
+  public record Folds(List<FoldProgress> progress, FloatArray answers) {
+    public Folds {
+      progress = List.copyOf(progress);
+    }
+  }
+
   public TrainingSnapshot {
     if (network.iteration() != progress.iteration() || network.epoch() != progress.epochsDone()) {
       throw new IllegalArgumentException(
@@ -26,9 +42,30 @@ public record TrainingSnapshot(
     }
   }
 
+  /** The state of a training of one network. */
+  public TrainingSnapshot(
+      NetworkState network, TrainingProgress progress, @Nullable FloatArray bestParameters) {
+    this(network, progress, bestParameters, null);
+  }
+
   /** The state of a training that does not keep its best network. */
   public TrainingSnapshot(NetworkState network, TrainingProgress progress) {
     this(network, progress, null);
+  }
+
+  static TrainingSnapshot of(FloatArray parameters, FloatArray updater, TrainingProgress progress) {
+    int iteration = Math.toIntExact(progress.iteration());
+    return new TrainingSnapshot(
+        new NetworkState(parameters, updater, iteration, progress.epochsDone()), progress);
+  }
+
+  TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds ofFolds) {
+    return new TrainingSnapshot(network, progress, best, ofFolds);
+  }
+
+  /** The same position for a training that starts from it with its own hyperparameters. */
+  public TrainingSnapshot forNewTraining() {
+    return new TrainingSnapshot(network, progress.withoutSteering(), null, folds);
   }
 
   /**

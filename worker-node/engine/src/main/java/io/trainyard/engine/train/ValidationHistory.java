@@ -1,11 +1,11 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValidationHistory {
   private final long patience;
-  private final boolean keepsBest;
+  private final @Nullable Network keeper;
   private Optional<BestEpoch> best;
   private @Nullable Integer lastImprovement;
   private @Nullable FloatArray bestParameters;
 
-  /** Continues the history of the state from which the training starts. */
-  ValidationHistory(TrainingJob job) {
-    ModelType model = job.layout().model();
-    this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, model);
-    String keep = job.hyperparameters().get(HyperparameterCatalog.KEEP, model);
-    this.keepsBest = keep.equals("best") || (keep.equals("auto") && patience > 0);
+  /**
+   * Continues the history of the state from which the training starts.
+   *
+   * @param network null if only the scores are to be remembered
+   */
+  ValidationHistory(TrainingJob job, @Nullable Network network) {
+    this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
+    boolean keepsBest = network != null && job.keepsBest();
+    this.keeper = keepsBest ? network : null;
     Optional<TrainingSnapshot> from = job.resumeFrom();
     this.lastImprovement = from.map(state -> state.progress().lastImprovement()).orElse(null);
     this.bestParameters =
@@ -37,15 +40,15 @@ final class ValidationHistory {
   }
 
   /** Must be called after each validation, before the network learns more. */
-  void add(int epoch, EvaluationResult result, Network network) {
+  void add(int epoch, EvaluationResult result) {
     if (patience > 0
         && (lastImprovement == null
             || best.map(before -> result.score().isBetterThan(before.score())).orElse(true))) {
       lastImprovement = epoch;
     }
     BestEpoch now = BestEpoch.better(best, epoch, result);
-    if (keepsBest && now.epoch() == epoch) {
-      bestParameters = network.copyParameters();
+    if (keeper != null && now.epoch() == epoch) {
+      bestParameters = keeper.copyParameters();
     }
     best = Optional.of(now);
   }
@@ -53,6 +56,12 @@ final class ValidationHistory {
   /** Whether the training stops after this epoch, even if more are planned. */
   boolean isPatienceUsedUp(int epochsDone) {
     return lastImprovement != null && epochsDone - lastImprovement >= patience;
+  }
+
+  /** The first epoch after which the training can stop early; empty without patience. */
+  OptionalLong earliestStop(int epochsDone) {
+    long improvement = lastImprovement == null ? epochsDone + 1 : lastImprovement;
+    return patience == 0 ? OptionalLong.empty() : OptionalLong.of(improvement + patience);
   }
 
   Optional<BestEpoch> best() {

@@ -24,12 +24,17 @@ public final class WorkerCounts {
    */
   public int ofNextRound(long learned) {
     int next = helpers.sharesOfNextRound(learned == 0 ? 0 : current());
+    note(learned, next);
+    return next;
+  }
+
+  /** Notes how many workers learn the iterations after the learned ones. */
+  void note(long learned, int next) {
     // A round that was stopped has learned nothing with its number.
     changes.removeIf(change -> change.iteration() > learned);
     if (next != current()) {
       changes.add(new WorkerCountChange(learned + 1, next));
     }
-    return next;
   }
 
   private int current() {

@@ -61,6 +61,11 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     if (!weighClasses(stopped)) {
       return Optional.empty();
     }
+    if (network.needsColumnsFitted()) {
+      // An open stream would keep a second window of chunks in memory.
+      close();
+      ColumnSample.showTo(network, training);
+    }
     double[] losses = new double[round.iterations()];
     scores = new Score[losses.length];
     for (int i = 0; i < losses.length; i++) {

@@ -44,6 +44,9 @@ class FastPathTest {
           MLP  | 28 | 28 | 1 | 12  | {}
           MLP  | 33 | 34 | 1 | 300 | {"units":[101,1,7],"weightDecay":0.1}
           MLP  | 1  | 2  | 1 | 300 | {"units":[9],"optimizer":"sgd"}
+          MLP  | 1  | 5  | 1 | 300 | {"units":[21,9],"recipe":"tabular","weightDecay":0.1}
+          MLP  | 9  | 11 | 1 | 12  | {"units":[100,7],"recipe":"tabular","optimizer":"adamw","weightDecay":0.5}
+          MLP  | 20 | 20 | 1 | 12  | {"units":[9],"recipe":"tabular","optimizer":"sgd"}
           CNN  | 28 | 28 | 1 | 12  | {}
           CNN  | 17 | 12 | 3 | 300 | {"filters":[17,33],"units":[9,5]}
           CNN  | 22 | 23 | 2 | 12  | {"filters":[8,1,16],"optimizer":"adamw","weightDecay":0.9}

@@ -82,7 +82,11 @@ class ModelReadmeTest {
             List.of("name", "sex", "age", "fare", "alone", "boarded", "at", "survived"),
             true,
             "survived");
-    TrainedModel model = untrained(List.of(7), preparation);
+    TrainedModel first = untrained(List.of(7), preparation);
+    Network second =
+        Network.initialise(first.network().layout(), new Hyperparameters(1, 8, 0.001, 99));
+    TrainedModel model =
+        new TrainedModel(List.of(first.network(), second), first.provenance().withTemperature(0.6));
     Path file = folder.resolve("model.zip");
     ModelFile.write(model, file);
     List<Map<String, String>> rows = new ArrayList<>();

@@ -51,8 +51,8 @@ class ReadForPredictionTest {
 
     ModelParameters read = ModelFile.readParameters(file);
 
-    float[] values = new float[read.values().remaining() / Float.BYTES];
-    read.values().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(values);
+    float[] values = new float[read.networks().get(0).remaining() / Float.BYTES];
+    read.networks().get(0).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(values);
     assertThat(values).isEqualTo(model.network().parameters());
     assertThat(read.provenance()).isEqualTo(model.provenance());
   }

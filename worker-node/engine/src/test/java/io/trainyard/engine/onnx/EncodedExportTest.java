@@ -1,12 +1,20 @@
 package io.trainyard.engine.onnx;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import ai.onnxruntime.OrtEnvironment;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.TinyWeights;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.familiarity.ColumnRanges;
+import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.ItemPart;
+import io.trainyard.engine.familiarity.Prototypes;
 import io.trainyard.engine.model.ModelFile;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -62,6 +70,25 @@ class EncodedExportTest {
   }
 
   @Test
+  void theProgramMarksATextThatIsFarFromThePrototypes() throws Exception {
+    EncodedSample plain =
+        EncodedSample.row(Encoder.NONE, List.of(TableSample.number("stars", 3, 1)));
+    ItemPart words = new ItemPart(3, HashedWords.SIZE);
+    float[] own;
+    try (Embedder embedder = plain.model().provenance().embedding().orElseThrow().open(weights)) {
+      own = words.of(embedder.embed(List.of(plain.item()))[0]);
+    }
+    Familiarity test =
+        new Familiarity(
+            new ColumnRanges(new float[] {-1}, new float[] {1}, 0), new Prototypes(words, own, 1));
+    EncodedSample sample =
+        new EncodedSample(plain.model().with(test), plain.preparation(), plain.item(), List.of());
+
+    assertExportAnswers(sample, "onnxruntime");
+    assertThat(ExampleRuns.java(folder, "onnxruntime", "other", "words")).endsWith(" unfamiliar");
+  }
+
+  @Test
   void aDownloadIsUsableAlone() throws Exception {
     EncodedSample sample = EncodedSample.row(Encoder.MINILM.key(), List.of());
     Path stored = folder.resolve("stored.zip");
@@ -76,6 +103,34 @@ class EncodedExportTest {
     assertJavaAnswers(sample, "\\.jar$");
     assertThat(ModelFile.read(stored).provenance().embedding())
         .isEqualTo(sample.model().provenance().embedding());
+  }
+
+  @Test
+  void aPhotoCanHaveANumberInTheExportAndTheDownload() throws Exception {
+    NumberLabel weight =
+        new NumberLabel(
+            50,
+            new NumberLabel.Levels(0, 100, 50, 20),
+            new NumberLabel.Targets(0, 100, null, 50, 5));
+    EncodedSample sample = EncodedSample.photo(Encoder.DINOV2_SMALL, folder, weight);
+    Path stored = folder.resolve("stored.zip");
+    ModelFile.write(sample.model(), stored);
+
+    sample.exportTo(folder, weights);
+    String printed = ExampleRuns.java(folder, "onnxruntime", "photo.png");
+    try (OutputStream out = Files.newOutputStream(folder.resolve("download.zip"))) {
+      ModelWithEncoder.write(stored, sample.preparation(), weights, out);
+    }
+    Path download = Files.createDirectory(folder.resolve("download"));
+    ExampleRuns.unpack(folder.resolve("download.zip"), download);
+
+    assertThat(Double.parseDouble(printed.substring(0, printed.indexOf(' '))))
+        .isCloseTo(weight.targets().valueOf(sample.probabilities(weights)[0]), within(0.1));
+    assertThat(download.resolve("Classify.java"))
+        .content()
+        .contains("50.0 + 5.0 *")
+        .doesNotContain("argMax");
+    assertThat(download.resolve("README.md")).content().doesNotContain("probab", "classes");
   }
 
   private void assertExportAnswers(EncodedSample sample, String libraries) throws Exception {

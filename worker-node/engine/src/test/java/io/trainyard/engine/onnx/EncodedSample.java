@@ -1,6 +1,7 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
@@ -33,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import javax.imageio.ImageIO;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A model behind an embedding, and an item as the exported programs get it.
@@ -43,13 +45,18 @@ record EncodedSample(
     TrainedModel model, Preparation preparation, ItemContent item, List<String> arguments) {
   /** Writes a photo that has other proportions than the model's pictures. */
   static EncodedSample photo(Encoder encoder, Path folder) throws IOException {
+    return photo(encoder, folder, null);
+  }
+
+  static EncodedSample photo(Encoder encoder, Path folder, @Nullable NumberLabel number)
+      throws IOException {
     ItemShape shape = ItemShape.of(168, 224, 3);
     byte[] pixels = SampleItems.picture(ItemShape.of(300, 250, 3), 30);
     BufferedImage photo = new BufferedImage(250, 300, BufferedImage.TYPE_3BYTE_BGR);
     photo.getRaster().setDataElements(0, 0, 250, 300, pixels);
     Path file = folder.resolve("photo.png");
     ImageIO.write(photo, "png", file.toFile());
-    PicturePreparation preparation = new PicturePreparation(Fit.PAD);
+    PicturePreparation preparation = new PicturePreparation(Fit.PAD, null, number);
     byte[] item =
         PredictionItem.of(
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
@@ -90,7 +97,7 @@ record EncodedSample(
         List.of());
   }
 
-  /** The network keeps its random weights, so that its answer depends on every number. */
+  /** The networks keep their random weights, so that the answer depends on every number. */
   private static TrainedModel model(String encoder, ItemShape shape, Preparation preparation) {
     Hyperparameters settings =
         new Hyperparameters(
@@ -103,9 +110,13 @@ record EncodedSample(
                 encoder,
                 HyperparameterCatalog.UNITS.key(),
                 List.of(16)));
+    boolean classes = NumberLabel.of(preparation) == null;
     ModelProvenance provenance =
-        TrainedSamples.provenance(ModelType.MLP, shape, 4, preparation, settings);
-    return new TrainedModel(Network.initialise(provenance.layout(), settings), provenance);
+        TrainedSamples.provenance(ModelType.MLP, shape, classes ? 4 : 1, preparation, settings);
+    Network other = Network.initialise(provenance.layout(), new Hyperparameters(1, 16, 0.001, 8L));
+    return new TrainedModel(
+        List.of(Network.initialise(provenance.layout(), settings), other),
+        classes ? provenance.withTemperature(0.7) : provenance);
   }
 
   /** Trainyard's own answer. */

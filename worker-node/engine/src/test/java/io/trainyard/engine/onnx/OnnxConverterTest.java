@@ -33,6 +33,8 @@ class OnnxConverterTest {
     Stream<Arguments> chosen =
         Stream.of(
             Arguments.of(ModelType.MLP, ItemShape.of(28, 28), Map.of()),
+            Arguments.of(ModelType.MLP, ItemShape.of(3, 5), Map.of("recipe", "tabular")),
+            Arguments.of(ModelType.MLP, colours, Map.of("recipe", "tabular")),
             Arguments.of(ModelType.CNN, ItemShape.of(28, 28), Map.of()),
             Arguments.of(
                 ModelType.MLP, colours, Map.of("units", List.of(30, 20, 10), "dropout", 0.2)),

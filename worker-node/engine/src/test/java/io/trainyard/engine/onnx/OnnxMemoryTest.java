@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OnnxMemoryTest {
@@ -27,7 +28,8 @@ class OnnxMemoryTest {
             null,
             new Hyperparameters(1, 16, 0.001, 7L));
     int bytes = Math.toIntExact(provenance.layout().parameters() * Float.BYTES);
-    ModelParameters model = new ModelParameters(provenance, ByteBuffer.allocateDirect(bytes));
+    ModelParameters model =
+        new ModelParameters(provenance, List.of(ByteBuffer.allocateDirect(bytes)), null, null);
     // The first export also loads classes.
     allocatedByExport(model);
 

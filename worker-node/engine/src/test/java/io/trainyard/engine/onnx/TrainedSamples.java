@@ -60,10 +60,18 @@ final class TrainedSamples {
   }
 
   static ModelParameters parameters(TrainedModel model) {
-    float[] values = model.network().state().parameters().toArray();
+    return new ModelParameters(
+        model.provenance(),
+        model.networks().stream().map(TrainedSamples::bytes).toList(),
+        model.familiarity(),
+        null);
+  }
+
+  private static ByteBuffer bytes(Network network) {
+    float[] values = network.parameters();
     ByteBuffer bytes = ByteBuffer.allocate(values.length * Float.BYTES);
     bytes.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(values);
-    return new ModelParameters(model.provenance(), bytes);
+    return bytes;
   }
 
   /** Random items of bytes, each with its own brightness. */

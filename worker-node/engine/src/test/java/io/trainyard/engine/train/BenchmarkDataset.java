@@ -38,7 +38,7 @@ record BenchmarkDataset(
     Path staging = Files.createTempDirectory("benchmark-dataset");
     staging.toFile().deleteOnExit();
     try (ParsedDataset parsed = parse(source, staging)) {
-      return split(parsed.training(), parsed.test());
+      return split(parsed.training(), parsed.test(), parsed.arrangement().splits());
     }
   }
 
@@ -99,12 +99,8 @@ record BenchmarkDataset(
     return archive;
   }
 
-  private static BenchmarkDataset split(IndexedItems items, Optional<IndexedItems> test)
-      throws IOException {
-    SplitAssignment splits =
-        test.isPresent()
-            ? SplitAssignment.withValidation(items.items())
-            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
+  private static BenchmarkDataset split(
+      IndexedItems items, Optional<IndexedItems> test, SplitAssignment splits) throws IOException {
     LongStream tested =
         test.map(own -> LongStream.range(0, own.items()))
             .orElseGet(() -> splits.indices(Split.TEST));

@@ -148,7 +148,7 @@ class BestNetworkTest {
     @Override
     public void checkpointPossible(RunningTraining training, boolean epochEnded) {
       if (epochEnded) {
-        parameters.add(training.network().parameters());
+        parameters.add(((TrainingLoop) training).network().parameters());
       }
     }
 

@@ -172,7 +172,7 @@ class DivergenceTest implements TrainingListener {
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
     lastCheckpoint = training.progress().iteration();
     if (epochEnded) {
-      stateAfter.put(training.progress().iteration(), training.network().state());
+      stateAfter.put(training.progress().iteration(), ((TrainingLoop) training).network().state());
     }
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.LocalHelpers.Behaviour;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +63,18 @@ class ParallelTrainingTest {
     String hash = hash(train(job, helpers(job, 2, Behaviour.ANSWERS)));
 
     assertThat(hash).isEqualTo(hash(train(job, helpers(job, 2, Behaviour.TAKES_NOTHING))));
+  }
+
+  @Test
+  void helpersFitTheSameColumnFeatures() throws IOException {
+    Map<String, Object> chosen = Map.of("recipe", "tabular", "units", List.of(12));
+    TrainingJob job = job(ModelType.MLP, new Hyperparameters(1, 6, 0.001, 5, chosen));
+    int fixed = 2 * job.layout().itemShape().size();
+
+    float[] alone = train(job, HelperWorkers.NONE).network().parameters();
+    float[] together = train(job, helpers(job, 2, Behaviour.ANSWERS)).network().parameters();
+
+    assertThat(together).startsWith(Arrays.copyOf(alone, fixed)).isNotEqualTo(alone);
   }
 
   /** With one iteration in each round, this holds only if the helpers' momentum counts, too. */

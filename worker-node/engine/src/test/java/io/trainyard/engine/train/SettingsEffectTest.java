@@ -71,7 +71,7 @@ class SettingsEffectTest {
           @Override
           public void checkpointPossible(RunningTraining running, boolean epochEnded) {
             if (!epochEnded) {
-              parameters.add(running.network().parameters());
+              parameters.add(((TrainingLoop) running).network().parameters());
             }
           }
         });

@@ -103,7 +103,7 @@ class TrainerTest {
           @Override
           public void checkpointPossible(RunningTraining training, boolean epochEnded) {
             if (training.progress().iteration() == 8) {
-              training.network().restore(spoiled(8));
+              ((TrainingLoop) training).network().restore(spoiled(8));
             }
           }
         };

@@ -7,6 +7,7 @@ import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sentences that explain a choice. {@link ReasonCode} says which values each one takes. */
 enum ChoiceSentence {
@@ -39,6 +40,9 @@ enum ChoiceSentence {
   CHOSE_WITHOUT_WEIGHTS(
       ReasonCode.CHOSE_WITHOUT_WEIGHTS,
       "Chose the {0} from scratch, which is less accurate than a pretrained encoder. {1}"),
+  TRAINS_FOLDS(
+      ReasonCode.TRAINS_FOLDS,
+      "It trains {0} folds and averages them, because the dataset is small."),
   ENCODING_SECONDS(
       ReasonCode.ENCODING_SECONDS, "Encoding {0} items takes about {1} s the first time."),
   ENCODING_MINUTES(
@@ -64,6 +68,12 @@ enum ChoiceSentence {
   Filled with(Object... values) {
     return new Filled(
         new MessageFormat(pattern, Locale.US).format(values), CodedReason.of(code, values));
+  }
+
+  static ModelChoice append(ModelChoice choice, Filled sentence) {
+    return new ModelChoice(
+        choice.reason() + " " + sentence.text(),
+        Stream.concat(choice.codedReasons().stream(), Stream.of(sentence.coded())).toList());
   }
 
   static ModelChoice join(List<Filled> sentences) {

@@ -43,8 +43,16 @@ public final class DatasetCompatibility {
                   + ".")
           .withReason(ReasonCode.BATCH_TOO_LARGE, dataset.trainingItems());
     }
+    new FoldChoice(data).check(spec);
     checkValidation(spec, dataset);
     checkAugmentation(spec, dataset);
+    if (dataset.numberLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
+      String key = HyperparameterCatalog.CLASS_WEIGHTS.key();
+      throw unsuitable(
+          ReasonCode.SETTING_NEEDS_CLASSES,
+          key,
+          key + " needs classes, and the label of this dataset is a number.");
+    }
   }
 
   static void checkEncoder(Encoder encoder, Predicate<Encoder> fits) {
@@ -69,7 +77,7 @@ public final class DatasetCompatibility {
   }
 
   private static void checkValidation(RunSpec spec, DatasetView dataset) {
-    if (dataset.validationItems() > 0) {
+    if (dataset.validationItems() > 0 || spec.hyperparameters().folds() > 1) {
       return;
     }
     if (isChosen(spec, HyperparameterCatalog.PATIENCE)) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchRequest;
 import java.util.HashMap;
@@ -25,6 +26,8 @@ public record GivenSettings(Map<String, Object> values) {
 
   public static GivenSettings of(SearchRequest request) {
     Map<String, Object> all = new HashMap<>(request.common().additional());
+    // With folds, a search would try a fifth of the settings in the same time.
+    all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     request
         .space()
         .forEach(
@@ -38,6 +41,16 @@ public record GivenSettings(Map<String, Object> values) {
     return Stream.of(encoderText().split(","))
         .flatMap(key -> Encoder.find(key.strip()).stream())
         .findFirst();
+  }
+
+  /** Whether the recipe for tables is given, or among those that a search tries. */
+  boolean wantsTabularRecipe() {
+    return String.valueOf(values.get(HyperparameterCatalog.RECIPE.key()))
+        .contains(TabularRecipe.NAME);
+  }
+
+  boolean hasRecipe() {
+    return values.containsKey(HyperparameterCatalog.RECIPE.key());
   }
 
   /** The key of a setting that only a network from scratch can follow. */

@@ -3,8 +3,11 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.choice.ChoiceSentence.Filled;
 import java.util.ArrayList;
@@ -37,12 +40,26 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
       return withEncoder(wanted.get(), ChoiceSentence.CHOSE_GIVEN_ENCODER.with(wanted.get().key()));
     }
     if (data.isTable() && data.texts().isEmpty()) {
-      return fromScratch(ChoiceSentence.CHOSE_FOR_TABLE);
+      return mlp(
+          given.hasRecipe()
+              ? data.defaults(ModelType.MLP, given)
+              : TabularRecipe.defaultsFor(data.view()),
+          ChoiceSentence.CHOSE_FOR_TABLE.with(ModelType.MLP.name()));
+    }
+    if (given.wantsTabularRecipe()) {
+      return mlp(
+          data.defaults(ModelType.MLP, given),
+          ChoiceSentence.CHOSE_FOR_SETTING.with(
+              ModelType.MLP.name(), HyperparameterCatalog.RECIPE.key()));
     }
     return given
         .againstEncoder()
         .map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key))
         .orElseGet(() -> data.isTable() ? forTexts() : forPictures());
+  }
+
+  private static Recommendation mlp(Hyperparameters defaults, Filled why) {
+    return new Recommendation(ModelType.MLP, defaults, ChoiceSentence.join(List.of(why)));
   }
 
   private Recommendation forTexts() {

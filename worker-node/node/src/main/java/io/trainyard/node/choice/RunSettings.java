@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 public record RunSettings(ClusterMeans cluster) {
   /** The defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
+    Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
     return new DatasetDefaultsView(
         data.view().id(),
         ModelSuitability.of(data),
-        new ModelChooser(data, cluster).choose(GivenSettings.NONE));
+        new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters()));
   }
 
   /**
@@ -45,11 +46,15 @@ public record RunSettings(ClusterMeans cluster) {
     // The encoder "none" leads to a model type that may not have this setting.
     TaskRequest rest =
         chosen.model() == ModelType.MLP ? request : request.without(HyperparameterCatalog.ENCODER);
+    if (data != null) {
+      RunSpec withoutFolds = rest.toSpec(chosen.model(), chosen.hyperparameters());
+      chosen = new FoldChoice(data).addTo(chosen, given, withoutFolds.hyperparameters());
+    }
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
   }
 
   private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
-    return given.encoder().map(data::defaults).orElseGet(() -> data.defaults(model));
+    return given.encoder().map(data::defaults).orElseGet(() -> data.defaults(model, given));
   }
 
   private static void checkForMnist(Encoder encoder) {
@@ -57,12 +62,18 @@ public record RunSettings(ClusterMeans cluster) {
   }
 
   private static Recommendation forMnist(GivenSettings given) {
-    ModelType model = given.encoder().isPresent() ? ModelType.MLP : ModelType.CNN;
+    ModelType model =
+        given.encoder().isPresent() || given.hasRecipe() ? ModelType.MLP : ModelType.CNN;
     ChoiceSentence.Filled why =
         given
             .encoder()
             .map(encoder -> ChoiceSentence.CHOSE_GIVEN_ENCODER.with(encoder.key()))
-            .orElseGet(() -> ChoiceSentence.CHOSE_FOR_DRAWINGS.with(model.name()));
+            .orElseGet(
+                () ->
+                    given.hasRecipe()
+                        ? ChoiceSentence.CHOSE_FOR_SETTING.with(
+                            model.name(), HyperparameterCatalog.RECIPE.key())
+                        : ChoiceSentence.CHOSE_FOR_DRAWINGS.with(model.name()));
     return new Recommendation(
         model, Hyperparameters.defaultsOf(model), ChoiceSentence.join(List.of(why)));
   }

@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -10,6 +11,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.NetworkLayout;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A stored dataset, as far as the settings of its runs depend on it. */
 public record TrainingData(DatasetView view, DatasetManifest manifest) {
@@ -33,14 +36,25 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
         head.epochs(), head.batchSize(), head.learningRate(), head.seed(), others);
   }
 
+  /** The same if the user may have asked for a recipe. */
+  Hyperparameters defaults(ModelType model, GivenSettings given) {
+    return model == ModelType.MLP && given.wantsTabularRecipe()
+        ? TabularRecipe.defaultsFor(view)
+        : defaults(model);
+  }
+
   Hyperparameters defaults(Encoder encoder) {
     return Hyperparameters.defaultsOf(encoder, view);
   }
 
   /** Throws an UnsupportedShapeException if the workers cannot train this network on it. */
   void checkTrainable(ModelType model, Hyperparameters settings) {
+    layout(model, settings).checkTrainable();
+  }
+
+  NetworkLayout layout(ModelType model, Hyperparameters settings) {
     ItemShape input = embedding(settings).map(step -> ItemShape.of(step.size())).orElse(shape());
-    NetworkLayout.of(model, input, view.classes(), settings).checkTrainable();
+    return NetworkLayout.of(model, input, view.classes(), manifest.preparation(), settings);
   }
 
   Optional<Embedding> embedding(Hyperparameters settings) {
@@ -82,5 +96,10 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
   /** The longer side of its pictures, in pixels. */
   int pictureSide() {
     return Math.max(shape().length(0), shape().length(1));
+  }
+
+  /** NUMBER, or null for classes, so that their runs are stored as released versions store them. */
+  public @Nullable LabelKind predict() {
+    return view().numberLabel() == null ? null : LabelKind.NUMBER;
   }
 }

@@ -48,7 +48,7 @@ final class CachedChunkSource implements ChunkSource {
         new ItemShape(manifest.itemShape()),
         manifest.numberFormat(),
         TextSlots.of(manifest.preparation()),
-        manifest.classes());
+        manifest.labelLimit());
   }
 
   @Override

@@ -88,7 +88,7 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
 
   @Override
   public Set<String> blobsOf(String dataset) {
-    Set<String> blobs = new HashSet<>(ChunkGarbageCollector.chunkIds(manifest(dataset)));
+    Set<String> blobs = new HashSet<>(manifest(dataset).blobs());
     blobs.add(dataset);
     return blobs;
   }

@@ -6,12 +6,14 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.messaging.NamedThreads;
+import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.CorruptBlobException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -146,6 +148,12 @@ public final class DatasetLoader implements AutoCloseable {
         cache,
         reads,
         retryPolicy);
+  }
+
+  /** The groups of a dataset's items. Blocking; throws as {@link #load} does. */
+  public ItemGroups groups(DatasetManifest manifest, ChunkReadRetryPolicy retryPolicy) {
+    return ItemNotes.groups(
+        manifest, id -> Checksums.toArray(retryPolicy.call(() -> cache.read(id)).raw()));
   }
 
   /** The manifest of a dataset, without its chunks. Blocking; throws as {@link #load} does. */

@@ -3,45 +3,54 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.StoredGroups;
+import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.item.Split;
-import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.BlobStore;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Packs items into chunks and stores them, with a few chunks in memory whatever the size. The
  * result is not visible as a dataset until its manifest is published. Safe for use by any thread.
  */
 final class DatasetPacker {
-  private final BlobStore blobs;
+  private final Function<byte[], BlobRecord> store;
 
-  DatasetPacker(BlobStore blobs) {
-    this.blobs = blobs;
+  DatasetPacker(Function<byte[], BlobRecord> store) {
+    this.store = store;
   }
 
-  /** A manifest and the records of its stored chunks, in the order of the manifest. */
-  record PackedDataset(DatasetManifest manifest, List<BlobRecord> chunks) {
+  /** A manifest and the records of the blobs that it names. */
+  record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
     PackedDataset {
-      chunks = List.copyOf(chunks);
+      blobs = List.copyOf(blobs);
     }
 
     long rawBytes() {
-      return chunks.stream().mapToLong(BlobRecord::rawBytes).sum();
+      return chunks().mapToLong(BlobRecord::rawBytes).sum();
     }
 
     long storedBytes() {
-      return chunks.stream().mapToLong(BlobRecord::storedBytes).sum();
+      return chunks().mapToLong(BlobRecord::storedBytes).sum();
     }
 
     boolean underReplicated() {
-      return chunks.stream().anyMatch(BlobRecord::underReplicated);
+      return blobs.stream().anyMatch(BlobRecord::underReplicated);
+    }
+
+    private Stream<BlobRecord> chunks() {
+      Set<String> ids = new HashSet<>(ChunkGarbageCollector.chunkIds(manifest));
+      return blobs.stream().filter(blob -> ids.contains(blob.id()));
     }
   }
 
@@ -53,7 +62,7 @@ final class DatasetPacker {
   PackedDataset store(
       NewDatasetItems input, Collection<String> stored, StoreProgressListener progress)
       throws IOException {
-    ParallelChunkWriter writer = new ParallelChunkWriter(blobs);
+    ParallelChunkWriter writer = new ParallelChunkWriter(store);
     try {
       return store(input, writer, progress);
     } finally {
@@ -66,9 +75,8 @@ final class DatasetPacker {
   PackedDataset copyChunks(
       ImportableDataset dataset, Collection<String> stored, StoreProgressListener progress)
       throws IOException {
-    ParallelChunkWriter writer = new ParallelChunkWriter(blobs);
-    List<String> chunks =
-        ChunkGarbageCollector.chunkIds(dataset.manifest()).stream().distinct().toList();
+    ParallelChunkWriter writer = new ParallelChunkWriter(store);
+    List<String> chunks = dataset.manifest().blobs().stream().distinct().toList();
     try {
       for (String chunk : chunks) {
         writer.add(dataset.chunks().read(chunk));
@@ -85,61 +93,44 @@ final class DatasetPacker {
       NewDatasetItems input, ParallelChunkWriter writer, StoreProgressListener progress)
       throws IOException {
     IndexedItems items = input.training();
-    SplitAssignment splits =
-        input.test().isPresent()
-            ? SplitAssignment.withValidation(items.items())
-            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
-    long all =
-        items.items()
-            + input.validation().map(IndexedItems::items).orElse(0L)
-            + input.test().map(IndexedItems::items).orElse(0L);
+    StoredOrder order = new StoredOrder(input);
     ChunkCodec codec =
-        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.classes());
-    SplitPacker packer = new SplitPacker(codec, writer, packed -> progress.stored(packed, all));
-    if (input.validation().isPresent()) {
-      packer.add(items, trainingIndices(input, splits));
-      packer.add(input.validation().get(), interleaved(input.validation().get().items()));
-    } else {
-      packer.add(items, splits.indices(Split.TRAINING));
-      packer.add(items, splits.indices(Split.VALIDATION));
+        new ChunkCodec(
+            items.itemShape(),
+            items.format(),
+            items.texts(),
+            NumberLabel.limit(items.classes(), input.preparation()));
+    SplitPacker packer =
+        new SplitPacker(codec, writer, packed -> progress.stored(packed, order.items()));
+    for (Split split : Split.values()) {
+      packer.add(order.source(split), order.indices(split));
     }
-    if (input.test().isPresent()) {
-      packer.add(input.test().get(), interleaved(input.test().get().items()));
-    } else {
-      packer.add(items, splits.indices(Split.TEST));
-    }
-    return toPackedDataset(input, packer, writer.awaitAll());
+    StoredGroups groups = ItemNotes.storeGroups(order, writer::add);
+    StoredOrigins origins = ItemNotes.storeOrigins(order, writer::add);
+    List<BlobRecord> records = writer.awaitAll();
+    return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
   }
 
-  /** With a validation split of its own, only test items are held out of the training items. */
-  private static LongStream trainingIndices(NewDatasetItems input, SplitAssignment splits) {
-    return interleaved(input.training().items())
-        .filter(index -> input.test().isPresent() || splits.splitOf(index) != Split.TEST);
-  }
-
-  private static LongStream interleaved(long items) {
-    InterleavedOrder order = new InterleavedOrder(items);
-    return LongStream.range(0, items).map(order::indexAt);
-  }
-
-  private static PackedDataset toPackedDataset(
-      NewDatasetItems input, SplitPacker packer, List<BlobRecord> chunks) {
-    List<DatasetSplit> splits = packer.splits(chunks);
+  private static DatasetManifest manifest(
+      NewDatasetItems input,
+      List<DatasetSplit> splits,
+      @Nullable StoredGroups groups,
+      @Nullable StoredOrigins origins) {
     List<Feature> features = input.features();
     boolean pictures = features.isEmpty();
-    return new PackedDataset(
-        new DatasetManifest(
-            input.kind(),
-            input.training().itemShape().dimensions(),
-            input.training().classes(),
-            input.labels(),
-            input.synthetic(),
-            pictures ? null : input.training().format(),
-            pictures ? null : features,
-            splits.get(0),
-            splits.get(1),
-            splits.get(2),
-            input.preparation()),
-        chunks);
+    return new DatasetManifest(
+        input.kind(),
+        input.training().itemShape().dimensions(),
+        input.training().classes(),
+        input.labels(),
+        input.synthetic(),
+        pictures ? null : input.training().format(),
+        pictures ? null : features,
+        splits.get(0),
+        splits.get(1),
+        splits.get(2),
+        input.preparation(),
+        groups,
+        origins);
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
@@ -157,7 +158,8 @@ final class DatasetPublisher {
         manifest.kind(),
         details.classItems(),
         List.of(),
-        textColumns(manifest));
+        textColumns(manifest),
+        NumberLabel.of(manifest.preparation()));
   }
 
   private static List<String> textColumns(DatasetManifest manifest) {

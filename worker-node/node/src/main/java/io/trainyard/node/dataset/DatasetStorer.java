@@ -5,13 +5,16 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
 import io.trainyard.node.dataset.DatasetStoringProgress.ActiveIngest;
+import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.CorruptBlobException;
 import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.store.DatasetTable.DatasetRow;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,7 +43,8 @@ final class DatasetStorer {
     this.table = table;
     this.catalog = catalog;
     this.blobs = blobs;
-    this.packer = new DatasetPacker(blobs);
+    this.packer =
+        new DatasetPacker(raw -> blobs.put(BlobKind.CHUNK, ByteBuffer.wrap(raw), Map.of()));
     this.publisher = publisher;
     this.collector = collector;
     this.disk = disk;
@@ -96,8 +100,7 @@ final class DatasetStorer {
   private boolean isComplete(DatasetView view) {
     try {
       return isIntact(view.id())
-          && ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())).stream()
-              .allMatch(this::isIntact);
+          && catalog.manifest(view.id()).blobs().stream().allMatch(this::isIntact);
     } catch (TrainyardException e) {
       if (e.code() == ErrorCode.CASSANDRA_UNAVAILABLE || e instanceof CorruptBlobException) {
         return false;

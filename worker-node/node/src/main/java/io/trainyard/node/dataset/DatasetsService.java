@@ -15,6 +15,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
@@ -27,6 +29,7 @@ import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.store.BlobStore;
+import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.DatasetTable;
 import java.io.IOException;
 import java.time.Clock;
@@ -125,7 +128,8 @@ public final class DatasetsService implements Datasets {
             true,
             SYNTHETIC_SOURCE,
             List.of(),
-            null));
+            null,
+            Arrangement.byPosition(synthetic.training(), /* withTest= */ true)));
   }
 
   @Override
@@ -253,6 +257,22 @@ public final class DatasetsService implements Datasets {
   }
 
   @Override
+  public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
+    String id = catalog.find(ref).id();
+    DatasetManifest manifest = catalog.manifest(id);
+    List<Feature> features = Optional.ofNullable(manifest.features()).orElse(List.of());
+    AskedItems items =
+        new AskedItems(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
+    try {
+      return new SampleList(
+          id, features.stream().map(Feature::name).toList(), items.at(positions, pictureSide));
+    } catch (IOException e) {
+      throw new TrainyardException(
+          ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);
+    }
+  }
+
+  @Override
   public DatasetManifest manifest(String id) {
     return catalog.manifest(id);
   }
@@ -280,7 +300,7 @@ public final class DatasetsService implements Datasets {
   private void removeData(DatasetView view) {
     collector.withRemovalLock(
         () -> {
-          List<String> chunks = ChunkGarbageCollector.chunkIds(catalog.manifest(view.id()));
+          List<String> chunks = catalog.manifest(view.id()).blobs();
           // Deletes the row first, so that every dataset in the list is complete.
           table.remove(view.id());
           collector.tryCollect(chunks);

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -16,6 +17,7 @@ import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.store.Checksums;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
@@ -65,6 +67,7 @@ public record ImportableDataset(
         require(count(split, read, chunks, classItems) == split.items(), "items are missing");
       }
       require(read.training().items() > 0, "it has no training items");
+      checkNotes(read, chunks);
       DatasetDetails details =
           new DatasetDetails(
               Words.printable(view.source()),
@@ -75,6 +78,22 @@ public record ImportableDataset(
       throw invalid("its manifest cannot be read", e);
     } catch (CorruptChunkException | IllegalArgumentException | ArithmeticException e) {
       throw invalid(Objects.toString(e.getMessage()), e);
+    }
+  }
+
+  private static void checkNotes(DatasetManifest manifest, ChunkReader blobs) throws IOException {
+    try {
+      ItemNotes.verify(
+          manifest,
+          id -> {
+            try {
+              return blobs.read(id);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 
@@ -91,6 +110,9 @@ public record ImportableDataset(
     require(
         manifest.labels().stream().flatMapToInt(String::codePoints).allMatch(Words::isPrintable),
         "a label has characters that cannot be printed");
+    require(
+        NumberLabel.of(manifest.preparation()) == null || manifest.classes() == 1,
+        "it has both classes and a number as its label");
     var features = manifest.features();
     require(
         features == null || features.size() == manifest.itemSize(),
@@ -124,7 +146,7 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        classItems[chunk.label(i)] += times;
+        classItems[manifest.classes() == 1 ? 0 : chunk.label(i)] += times;
         if (manifest.numberFormat() == NumberFormat.FLOAT) {
           checkFinite(chunk.item(i).asFloatBuffer());
         }

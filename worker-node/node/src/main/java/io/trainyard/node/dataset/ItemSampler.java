@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
 public final class ItemSampler {
@@ -27,7 +29,8 @@ public final class ItemSampler {
 
   private ItemSampler() {}
 
-  static List<ItemSample> pick(IndexedItems items, List<String> labels, List<Feature> features)
+  static List<ItemSample> pick(
+      IndexedItems items, List<String> labels, List<Feature> features, @Nullable NumberLabel number)
       throws IOException {
     InterleavedOrder order = new InterleavedOrder(items.items());
     List<ItemSample> samples = new ArrayList<>();
@@ -35,7 +38,7 @@ public final class ItemSampler {
       long index = order.indexAt(i);
       ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
       items.read(index, item);
-      String label = labels.get(items.label(index));
+      String label = labelText(labels, number, items.label(index));
       samples.add(toSample(items.itemShape(), items.format(), features, label, item.flip()));
     }
     return samples;
@@ -58,11 +61,16 @@ public final class ItemSampler {
             new ItemShape(manifest.itemShape()),
             manifest.numberFormat(),
             Optional.ofNullable(manifest.features()).orElse(List.of()),
-            manifest.labels().get(chunk.label(index)),
+            labelText(
+                manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.label(index)),
             chunk.item(index));
     return manifest.preparation() instanceof TablePreparation table && !table.texts().isEmpty()
         ? withTexts(sample, table, chunk.texts(index))
         : sample;
+  }
+
+  private static String labelText(List<String> labels, @Nullable NumberLabel number, int label) {
+    return number == null ? labels.get(label) : number.levels().textOf(label);
   }
 
   /** Adds the texts, and shows their lengths as people count them. */
@@ -106,7 +114,7 @@ public final class ItemSampler {
    * Returns the original value without the decimals that the stored float cannot hold, which would
    * turn 0 into a tiny number.
    */
-  private static double original(Feature feature, float stored) {
+  static double original(Feature feature, float stored) {
     double held = Math.ulp(stored) * feature.deviation();
     double unit = Math.pow(10, Math.ceil(Math.log10(held)));
     return Math.rint(feature.value(stored) / unit) * unit;

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ParsedDataset;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,8 @@ record NewDatasetItems(
     boolean synthetic,
     String source,
     List<String> warnings,
-    @Nullable Preparation preparation) {
+    @Nullable Preparation preparation,
+    Arrangement arrangement) {
   NewDatasetItems {
     balance = List.copyOf(balance);
     features = List.copyOf(features);
@@ -60,7 +62,8 @@ record NewDatasetItems(
         false,
         source,
         warnings,
-        dataset.preparation());
+        dataset.preparation(),
+        dataset.arrangement());
   }
 
   List<String> labels() {

@@ -1,19 +1,16 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.node.messaging.NamedThreads;
-import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.BlobStore;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Stores chunks in the background while the next ones are packed. Holds at most {@value
@@ -22,14 +19,14 @@ import java.util.concurrent.TimeUnit;
 final class ParallelChunkWriter implements AutoCloseable {
   private static final int MAX_IN_FLIGHT = 4;
 
-  private final BlobStore blobs;
+  private final Function<byte[], BlobRecord> store;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(MAX_IN_FLIGHT, task -> NamedThreads.daemon("ingest", task));
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final List<CompletableFuture<BlobRecord>> chunks = new ArrayList<>();
 
-  ParallelChunkWriter(BlobStore blobs) {
-    this.blobs = blobs;
+  ParallelChunkWriter(Function<byte[], BlobRecord> store) {
+    this.store = store;
   }
 
   /** Starts to store a chunk; waits while too many are in flight. */
@@ -37,8 +34,7 @@ final class ParallelChunkWriter implements AutoCloseable {
     inFlight.acquireUninterruptibly();
     failFast();
     chunks.add(
-        CompletableFuture.supplyAsync(
-                () -> blobs.put(BlobKind.CHUNK, ByteBuffer.wrap(raw), Map.of()), threads)
+        CompletableFuture.supplyAsync(() -> store.apply(raw), threads)
             .whenComplete((record, failure) -> inFlight.release()));
   }
 

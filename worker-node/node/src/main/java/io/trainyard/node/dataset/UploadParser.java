@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -9,6 +10,7 @@ import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.picture.PictureDatasetReader;
 import io.trainyard.data.picture.PictureOptions;
 import io.trainyard.data.picture.folder.TextArchive;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an upload with the reader for its format. Blocking. Safe for use by any thread. */
 final class UploadParser {
+  private static final String OWN_TEST_SET =
+      "Choose the test items yourself, and add them as the test set.";
+
   private final FreeDiskCheck disk;
 
   UploadParser(FreeDiskCheck disk) {
@@ -50,10 +55,10 @@ final class UploadParser {
   private ParsedDataset read(Content content, UploadOptions options, Path folder)
       throws IOException {
     StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
-    HoldOut holdOut =
-        options.testShare() == null
-            ? HoldOut.NONE
-            : new HoldOut(options.testShare(), options.seed());
+    HoldOut holdOut = HoldOut.of(options);
+    if (!(content instanceof Content.Csv)) {
+      refuseTableSplits(options);
+    }
     if (content instanceof Content.Idx idx) {
       IdxFilePaths files =
           new IdxFilePaths(
@@ -69,6 +74,7 @@ final class UploadParser {
       return TextFolderReader.read(
           toUploadFile(pictures.archive()),
           toOptionalFile(pictures.test()),
+          options,
           folder,
           limits,
           holdOut);
@@ -80,6 +86,18 @@ final class UploadParser {
         folder,
         limits,
         holdOut);
+  }
+
+  /** Ignoring these options would give a score that the user takes for an honest one. */
+  private static void refuseTableSplits(UploadOptions options) {
+    if (options.group() != null && !options.group().equals(UploadOptions.NO_GROUP)) {
+      throw DatasetErrors.invalidOption(
+          "group", "Only a table can be split by groups. " + OWN_TEST_SET);
+    }
+    if (options.split() == SplitKind.TIME) {
+      throw DatasetErrors.invalidOption(
+          "split", "Only a table can be split by time. " + OWN_TEST_SET);
+    }
   }
 
   private static DatasetFile toUploadFile(UploadedFile file) {

@@ -1,6 +1,7 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -61,7 +62,11 @@ final class UploadReader {
     try {
       List<ItemSample> samples =
           dataset.rows().isEmpty()
-              ? ItemSampler.pick(dataset.training(), dataset.balance().names(), dataset.features())
+              ? ItemSampler.pick(
+                  dataset.training(),
+                  dataset.balance().names(),
+                  dataset.features(),
+                  NumberLabel.of(dataset.preparation()))
               : dataset.rows();
       return new UploadPreview(
           dataset.kind(),
@@ -74,7 +79,9 @@ final class UploadReader {
           dataset.firstFaults(),
           dataset.warnings(),
           samples,
-          dataset.tableColumns());
+          dataset.tableColumns(),
+          NumberLabel.of(dataset.preparation()),
+          dataset.arrangement().warnings());
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

@@ -37,7 +37,7 @@ public final class StoredEmbeddings {
     this.manifest = manifest;
     this.embedding = embedding;
     this.codec =
-        new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, manifest.classes());
+        new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, manifest.labelLimit());
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }
 

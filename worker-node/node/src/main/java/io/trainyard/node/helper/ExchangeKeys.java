@@ -43,6 +43,21 @@ public record ExchangeKeys(String runId, int attempt) {
     return prefix() + "jobs";
   }
 
+  /** The names of the open jobs of folds, which need other data than those of an encoder. */
+  String foldJobs() {
+    return prefix() + "fold-jobs";
+  }
+
+  /** The name of a fold's job among those of all runs. */
+  String foldJob(String name) {
+    return prefix() + "fold:" + name;
+  }
+
+  /** The list that wakes the owner when a helper has stored the result of a fold's job. */
+  String foldJobDone() {
+    return prefix() + "fold-job-done";
+  }
+
   /** The list that wakes a waiting helper when no job is open. */
   String jobsEnded() {
     return prefix() + "jobs-ended";

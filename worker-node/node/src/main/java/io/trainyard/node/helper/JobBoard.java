@@ -22,14 +22,31 @@ public final class JobBoard {
 
   private final RedisExchange exchange;
   private final ExchangeKeys keys;
+  private final String list;
   private final String worker;
   private final Duration claimTime;
 
   public JobBoard(RedisExchange exchange, ExchangeKeys keys, String worker, Duration claimTime) {
+    this(exchange, keys, keys.jobs(), worker, claimTime);
+  }
+
+  private JobBoard(
+      RedisExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
+    this.list = list;
     this.exchange = exchange;
     this.keys = keys;
     this.worker = worker;
     this.claimTime = claimTime;
+  }
+
+  /** The board on which the same attempt posts the jobs of its folds. */
+  public JobBoard ofFolds() {
+    return new JobBoard(exchange, keys, keys.foldJobs(), worker, claimTime);
+  }
+
+  /** Where the starts and results of the folds' jobs are. */
+  FoldStore foldStore() {
+    return new FoldStore(exchange, keys);
   }
 
   String worker() {
@@ -42,12 +59,12 @@ public final class JobBoard {
 
   /** Replaces the posted jobs. */
   void post(List<String> jobs) {
-    exchange.put(keys.jobs(), String.join("\n", jobs).getBytes(StandardCharsets.UTF_8));
+    exchange.put(list, String.join("\n", jobs).getBytes(StandardCharsets.UTF_8));
   }
 
   List<String> posted() {
     return exchange
-        .get(keys.jobs())
+        .get(list)
         .map(text -> new String(text, StandardCharsets.UTF_8).lines().toList())
         .orElse(List.of());
   }
@@ -58,7 +75,7 @@ public final class JobBoard {
   }
 
   void clear() {
-    exchange.delete(keys.jobs());
+    exchange.delete(list);
     exchange.push(keys.jobsEnded(), new byte[0]);
   }
 

@@ -2,7 +2,7 @@ package io.trainyard.node.helper;
 
 import java.util.function.BooleanSupplier;
 
-/** What a free worker does for a run before its training begins. For the training thread. */
+/** What a free worker does for a run beside learning shares. For the training thread. */
 @FunctionalInterface
 public interface JobHelp {
   /**

@@ -30,9 +30,9 @@ public final class JobOwner {
     void await(Duration time);
 
     /** This worker is ready for its first job. */
-    void prepared();
+    default void prepared() {}
 
-    void done(String job, String worker);
+    default void done(String job, String worker) {}
   }
 
   public JobOwner(JobBoard board, SharedJobs jobs, Listener listener, LongSupplier nanoTime) {
@@ -57,8 +57,34 @@ public final class JobOwner {
         }
       }
     } finally {
-      redis.run(board::clear);
+      clear();
     }
+  }
+
+  /**
+   * Posts these jobs in place of earlier ones, and returns when at least one is done. They stay
+   * posted until {@link #clear}, so that helpers keep what they have loaded.
+   */
+  void finishAny(Collection<String> wanted) {
+    open.clear();
+    open.addAll(wanted);
+    while (open.size() == wanted.size()) {
+      step();
+      // A result makes further jobs possible, which helpers can do while this worker is busy.
+      next().forEach(job -> jobs.doneBy(job).ifPresent(worker -> done(job, worker)));
+      if (open.size() == wanted.size() && !doNext() && open.size() == wanted.size()) {
+        listener.await(CHECK_INTERVAL);
+      }
+    }
+  }
+
+  void clear() {
+    redis.run(board::clear);
+  }
+
+  /** For other requests of the attempt, which are to pause together with those of this owner. */
+  RedisBackoff redis() {
+    return redis;
   }
 
   private void step() {
@@ -98,7 +124,7 @@ public final class JobOwner {
       jobs.run(
           job,
           () -> {
-            listener.step();
+            step();
             claim(job);
           });
     } catch (RuntimeException e) {

@@ -9,6 +9,7 @@ import io.trainyard.node.config.KafkaClientProperties;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.http.openapi.OpenApiDocument;
 import io.trainyard.node.http.predict.PredictionsRoute;
+import io.trainyard.node.http.route.AssessmentRoutes;
 import io.trainyard.node.http.route.ClusterRoutes;
 import io.trainyard.node.http.route.DatasetRoutes;
 import io.trainyard.node.http.route.DocsRoutes;
@@ -17,6 +18,7 @@ import io.trainyard.node.http.route.ExportRoute;
 import io.trainyard.node.http.route.HealthRoutes;
 import io.trainyard.node.http.route.MetricsRoutes;
 import io.trainyard.node.http.route.ModelRoutes;
+import io.trainyard.node.http.route.ReportRoute;
 import io.trainyard.node.http.route.RunControlRoutes;
 import io.trainyard.node.http.route.RunMetricsRoute;
 import io.trainyard.node.http.route.RunRoutes;
@@ -29,6 +31,7 @@ import io.trainyard.node.http.stream.SseRoutes;
 import io.trainyard.node.http.upload.FileUploadRoutes;
 import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.http.upload.UploadTempFolder;
+import io.trainyard.node.report.Reports;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -122,6 +125,12 @@ record NodeRouter(
     new ModelRoutes(master.models(), executors, limits, version).addTo(handlers);
     new ExportRoute(master.transfers(), executors.transfers(), limits).addTo(handlers);
     new SingleItemPredictRoutes(master.predictor()).addTo(handlers, executors.predictions());
+    new ReportRoute(
+            new Reports(
+                master.runs(), master.datasets(), master.models(), master.assessments(), version))
+        .addTo(handlers, executors.predictions());
+    new AssessmentRoutes(master.assessments(), master.predictor())
+        .addTo(handlers, executors.predictions());
     Map<String, String> kafkaLogin =
         config.kafka().configFile().map(KafkaClientProperties::values).orElse(Map.of());
     new ClusterRoutes(master, kafka, kafkaLogin).addTo(handlers, executors);

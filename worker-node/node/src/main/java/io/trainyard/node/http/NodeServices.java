@@ -1,5 +1,6 @@
 package io.trainyard.node.http;
 
+import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Audits;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.Datasets;
@@ -34,6 +35,7 @@ public sealed interface NodeServices {
       Uploads uploads,
       Models models,
       Predictor predictor,
+      Assessments assessments,
       Encoders encoders,
       Workers workers,
       Audits audits,

@@ -135,6 +135,7 @@ public final class RequestJsonReader {
     return switch (field) {
       case "priority" -> "a whole number from -100 to 100";
       case "workers" -> "a whole number from 1 to " + TaskRequest.MOST_WORKERS;
+      case "threshold" -> "a number above 0 and below 1";
       case "pid" -> "a whole number of at most 64 bits";
       case "archived", "leaveOutFaults", "forGood" -> "true or false";
       case "tags" -> "a list of texts";

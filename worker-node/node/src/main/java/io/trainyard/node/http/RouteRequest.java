@@ -76,6 +76,15 @@ public record RouteRequest(
     throw outOfBounds(name, text, "a whole number from " + min + " to " + max, null);
   }
 
+  /** A query parameter that must be true or false; false if it is missing. */
+  public boolean booleanParameter(String name) {
+    String text = queryParameter(name).orElse("false");
+    if (!text.equals("true") && !text.equals("false")) {
+      throw outOfBounds(name, text, "true or false", null);
+    }
+    return text.equals("true");
+  }
+
   /** A query parameter that must be the name of an enum constant, in upper or lower case. */
   public <E extends Enum<E>> Optional<E> enumParameter(String name, Class<E> type) {
     return enumParameters(name, type).stream().findFirst();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The response of a route.
  *
- * @param body object to serialize as JSON; null for an empty response
+ * @param body a {@link Text}, or an object to serialize as JSON; null for an empty response
  */
 public record RouteResponse(int status, @Nullable Object body, Map<String, String> headers) {
   private static final int OK = 200;
@@ -22,6 +22,15 @@ public record RouteResponse(int status, @Nullable Object body, Map<String, Strin
 
   public static RouteResponse of(int status, Object body) {
     return new RouteResponse(status, body, Map.of());
+  }
+
+  /** A body that is sent as it is. */
+  public record Text(String mediaType, String content) {}
+
+  /** A file that a browser saves under this name, which must need no escaping. */
+  public static RouteResponse attachment(String name, Text file) {
+    return new RouteResponse(
+        OK, file, Map.of("Content-Disposition", "attachment; filename=\"" + name + "\""));
   }
 
   public static RouteResponse noContent() {

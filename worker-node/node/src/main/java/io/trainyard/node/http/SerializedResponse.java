@@ -36,25 +36,33 @@ record SerializedResponse(int status, Map<String, String> headers, @Nullable Buf
     if (body == null) {
       return new SerializedResponse(response.status(), response.headers(), null);
     }
-    byte[] json =
-        options.pretty()
-            ? (Json.pretty(body) + "\n").getBytes(StandardCharsets.UTF_8)
-            : Json.bytes(body);
+    byte[] bytes = serialize(body, options);
     Map<String, String> headers = new HashMap<>(response.headers());
     headers.put("Vary", "Accept-Encoding");
     if (response.status() == OK) {
-      String tag = ResponseOptions.weakTag(json);
+      String tag = ResponseOptions.weakTag(bytes);
       headers.put("ETag", tag);
       if (options.knows(tag)) {
         return new SerializedResponse(NOT_MODIFIED, headers, null);
       }
     }
-    headers.put("Content-Type", "application/json");
-    if (options.gzip() && json.length >= MIN_COMPRESSED_BYTES) {
+    headers.put(
+        "Content-Type",
+        body instanceof RouteResponse.Text text ? text.mediaType() : "application/json");
+    if (options.gzip() && bytes.length >= MIN_COMPRESSED_BYTES) {
       headers.put("Content-Encoding", "gzip");
-      json = compress(json);
+      bytes = compress(bytes);
     }
-    return new SerializedResponse(response.status(), headers, Buffer.buffer(json));
+    return new SerializedResponse(response.status(), headers, Buffer.buffer(bytes));
+  }
+
+  private static byte[] serialize(Object body, ResponseOptions options) {
+    if (body instanceof RouteResponse.Text text) {
+      return text.content().getBytes(StandardCharsets.UTF_8);
+    }
+    return options.pretty()
+        ? (Json.pretty(body) + "\n").getBytes(StandardCharsets.UTF_8)
+        : Json.bytes(body);
   }
 
   private static byte[] compress(byte[] bytes) {

@@ -58,7 +58,7 @@ final class LiveEventJson {
     long next = result == null ? after : after - 1;
     events.add(event(next, change, STATE, () -> of(state), ends));
     if (result != null) {
-      Result body = new Result(state.runId(), result);
+      Result body = new Result(state.runId(), result.withEstimate());
       events.add(event(after, change, RESULT, () -> of(body), ends));
     }
     return events;

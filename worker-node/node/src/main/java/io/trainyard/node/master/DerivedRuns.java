@@ -161,7 +161,8 @@ final class DerivedRuns {
               .orElseThrow(
                   () ->
                       illegalTransition(
-                          parent, "only its best network is stored; continue from that one"))
+                          parent,
+                          "only its best network is stored; continue from that one (--from best)"))
           : model;
     }
     return parent
@@ -183,7 +184,8 @@ final class DerivedRuns {
         result.modelBytes(),
         result.epochs(),
         result.lastIteration(),
-        result.validationAccuracy());
+        result.validationAccuracy(),
+        result.validationError());
   }
 
   private static @Nullable Double appliedValue(Run run, SteerKey key) {

@@ -2,6 +2,8 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.ModelLabelled;
 import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
 import io.trainyard.contract.journal.JournalEvent.ModelUnlabelled;
@@ -9,9 +11,11 @@ import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Score;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
@@ -22,6 +26,7 @@ import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists, labels, copies and removes trained models. Blocking; safe for use by any thread. */
 public final class ModelService implements Models {
@@ -39,7 +44,7 @@ public final class ModelService implements Models {
 
   /** Converts stored models. */
   public interface OnnxWriter {
-    void write(String modelId, OutputStream out) throws IOException;
+    void write(String modelId, @Nullable Double threshold, OutputStream out) throws IOException;
 
     /** See {@link Models#writeWithEncoder}. */
     boolean writeWithEncoder(String modelId, OutputStream out) throws IOException;
@@ -83,7 +88,8 @@ public final class ModelService implements Models {
 
   @Override
   public void writeOnnx(String model, OutputStream out) throws IOException {
-    onnx.write(modelIdOf(model), out);
+    ModelView view = find(model);
+    onnx.write(view.id(), view.threshold(), out);
   }
 
   @Override
@@ -108,6 +114,17 @@ public final class ModelService implements Models {
     return registry.labelsOf(run.id()).contains(label)
         ? appendAndView(run, new ModelUnlabelled(run.id(), label))
         : view(run, registry);
+  }
+
+  @Override
+  public ModelView setThreshold(String model, Threshold threshold) {
+    Run run = new ModelResolver(journal.registry()).runWithModel(model);
+    if (resultOf(run).confusion().size() != 2) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "threshold", "Only a model of two classes has a threshold.");
+    }
+    return appendAndView(
+        run, new Annotated(run.id(), null, null, null, null, threshold.threshold()));
   }
 
   private ModelView appendAndView(Run run, RunEvent event) {
@@ -189,6 +206,9 @@ public final class ModelService implements Models {
         result.parameters(),
         result.modelBytes(),
         run.since(),
-        registry.labelsOf(run.id()));
+        registry.labelsOf(run.id()),
+        Score.errorOf(result.testScore()),
+        run.annotations().threshold(),
+        result.withEstimate().estimate());
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.node.choice.TrainingData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,8 @@ record NewRun(
     this(spec, spec.dataset(), parent, startFrom, priority);
   }
 
-  NewRun withDatasetName(String name) {
-    return new NewRun(spec, name, parent, startFrom, priority);
+  NewRun on(TrainingData data) {
+    return new NewRun(
+        spec.withPredict(data.predict()), data.view().name(), parent, startFrom, priority);
   }
 }

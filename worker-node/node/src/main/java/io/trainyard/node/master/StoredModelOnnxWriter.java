@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts stored models to ONNX, with their parameters in temporary files, so that a large model
@@ -37,8 +38,9 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
   }
 
   @Override
-  public void write(String modelId, OutputStream out) throws IOException {
-    ModelParameters model = withFile(modelId, ModelFile::readParameters);
+  public void write(String modelId, @Nullable Double threshold, OutputStream out)
+      throws IOException {
+    ModelParameters model = withFile(modelId, ModelFile::readParameters).withThreshold(threshold);
     OnnxPackage.write(model, preparations.apply(model.provenance()), weights, out);
   }
 

@@ -190,6 +190,7 @@ public final class SubmissionService {
         model == null
             || request.epochs() == null
             || request.batchSize() == null
+            || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     Optional<TrainingData> known = datasets.find(request.datasetOrDefault(), needsDefaults);
     RunSpec fitted =
@@ -199,6 +200,6 @@ public final class SubmissionService {
 
   private static NewRun checked(NewRun run, Optional<TrainingData> known) {
     known.ifPresent(data -> DatasetCompatibility.check(run.spec(), data));
-    return known.map(data -> run.withDatasetName(data.view().name())).orElse(run);
+    return known.map(run::on).orElse(run);
   }
 }

@@ -150,6 +150,9 @@ public final class MetricNames {
   /** Validation accuracy of that run after its last epoch, 0 to 1. */
   public static final String RUN_ACCURACY = "trainyard.run.accuracy";
 
+  /** Mean absolute error on the validation split, if the label is a number. */
+  public static final String RUN_ERROR = "trainyard.run.error";
+
   /** Epoch of that run, starting at 1. */
   public static final String RUN_EPOCH = "trainyard.run.epoch";
 

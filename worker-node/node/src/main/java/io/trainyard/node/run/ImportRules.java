@@ -64,7 +64,8 @@ final class ImportRules {
     return new Run(
         submission,
         new RunStatus(end, view.since(), view.reason()),
-        new RunAnnotations(view.name(), view.tags(), view.notes(), view.archived()),
+        new RunAnnotations(
+            view.name(), view.tags(), view.notes(), view.archived(), event.run().threshold()),
         view.priority(),
         view.datasetId(),
         attempts,
@@ -77,7 +78,8 @@ final class ImportRules {
   private static RunSpec spec(RunView view) {
     Hyperparameters settings = view.hyperparameters();
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
-        .withChoice(view.choice());
+        .withChoice(view.choice())
+        .withPredict(view.predict());
   }
 
   /** The checkpoint to continue from, if the bundle contained it. */

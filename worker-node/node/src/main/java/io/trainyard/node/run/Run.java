@@ -36,7 +36,7 @@ public record Run(
 
   static Run submitted(Submission submission, int priority, RunStatus status) {
     RunAnnotations annotations =
-        new RunAnnotations(submission.spec().name(), submission.spec().tags(), null, false);
+        new RunAnnotations(submission.spec().name(), submission.spec().tags(), null, false, null);
     return new Run(
         submission,
         status,

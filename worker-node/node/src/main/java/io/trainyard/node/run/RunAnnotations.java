@@ -1,12 +1,21 @@
 package io.trainyard.node.run;
 
 import io.trainyard.contract.journal.JournalEvent.Annotated;
+import io.trainyard.contract.model.Threshold;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The name, tags and notes that users give a run. They do not affect the training. */
+/**
+ * What users give a run. It does not affect the training.
+ *
+ * @param threshold the {@link Threshold} of its model; null if there is none
+ */
 public record RunAnnotations(
-    @Nullable String name, List<String> tags, @Nullable String notes, boolean archived) {
+    @Nullable String name,
+    List<String> tags,
+    @Nullable String notes,
+    boolean archived,
+    @Nullable Double threshold) {
   public RunAnnotations {
     tags = List.copyOf(tags);
   }
@@ -17,6 +26,14 @@ public record RunAnnotations(
         event.name() == null ? name : event.name(),
         event.tags() == null ? tags : event.tags(),
         event.notes() == null ? notes : event.notes(),
-        event.archived() == null ? archived : event.archived());
+        event.archived() == null ? archived : event.archived(),
+        threshold(event.threshold()));
+  }
+
+  private @Nullable Double threshold(@Nullable Double wanted) {
+    if (wanted == null) {
+      return threshold;
+    }
+    return wanted == Threshold.EVEN ? null : wanted;
   }
 }

@@ -53,7 +53,8 @@ public final class RunViews {
       @Nullable StateExplanation reason,
       @Nullable RunError error,
       Detail detail) {
-    RunResult result = run.result();
+    RunResult stored = run.result();
+    RunResult result = stored == null ? null : stored.withEstimate();
     StateExplanation explained = reason == null ? StateExplanation.of(run) : reason;
     Instant started =
         run.attempts().stream()
@@ -93,7 +94,8 @@ public final class RunViews {
         explained.coded(),
         workers(progress, result),
         progress == null ? null : progress.workerLimit(),
-        run.spec().choice());
+        run.spec().choice(),
+        run.spec().predict());
   }
 
   private static @Nullable Integer workers(

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
@@ -89,7 +90,34 @@ public final class SearchViews {
         best.map(trial -> RepeatCommand.of(trial.run())).orElse(null),
         trials,
         commonEncoder(spec),
-        spec.run().choice());
+        spec.run().choice(),
+        best.map(BestTrial::score).map(Score::errorOf).orElse(null),
+        best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
+        spec.run().predict());
+  }
+
+  private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {
+    Estimate ofBest = estimate(best).orElse(null);
+    if (ofBest == null) {
+      return List.of();
+    }
+    return trials.stream()
+        .filter(trial -> !trial.runId().equals(best.id()))
+        .filter(
+            trial ->
+                registry
+                    .find(trial.runId())
+                    .flatMap(SearchViews::estimate)
+                    .filter(
+                        other ->
+                            other.metric().equals(ofBest.metric()) && !other.differsFrom(ofBest))
+                    .isPresent())
+        .map(TrialView::number)
+        .toList();
+  }
+
+  private static Optional<Estimate> estimate(Run run) {
+    return Optional.ofNullable(run.result()).map(RunResult::withEstimate).map(RunResult::estimate);
   }
 
   private static @Nullable String commonEncoder(SearchSpec spec) {
@@ -151,7 +179,9 @@ public final class SearchViews {
         epochs(trial, Optional.of(run)),
         BestTrial.score(run, trial).map(Score::accuracyOf).orElse(null),
         result == null ? null : Score.accuracyOf(result.testScore()),
-        reason.coded());
+        reason.coded(),
+        BestTrial.score(run, trial).map(Score::errorOf).orElse(null),
+        result == null ? null : Score.errorOf(result.testScore()));
   }
 
   /** The values that the run was submitted with, for the keys that the search varies. */

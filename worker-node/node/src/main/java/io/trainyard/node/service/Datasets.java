@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
+import io.trainyard.data.item.Split;
 import java.util.List;
 
 /**
@@ -34,6 +35,9 @@ public interface Datasets {
 
   /** Some of its training items. */
   SampleList samples(String ref);
+
+  /** The items at these positions of a split, with their origins, in the order of the positions. */
+  SampleList items(String ref, Split split, List<Long> positions, int pictureSide);
 
   /** The manifest of the dataset with this complete id. */
   DatasetManifest manifest(String id);

@@ -2,6 +2,7 @@ package io.trainyard.node.service;
 
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.Threshold;
 import java.io.IOException;
 import java.io.OutputStream;
 
@@ -40,4 +41,7 @@ public interface Models {
 
   /** Removes the label from this model; does nothing if the model does not have it. */
   ModelView unlabel(String model, String label);
+
+  /** Stores the threshold with a model of two classes. */
+  ModelView setThreshold(String model, Threshold threshold);
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.score.SimilarPictures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,12 @@ public interface Predictor {
    * trains.
    */
   Prediction predict(String model, Item item);
+
+  /** A predictor that refuses each row that would have notes. */
+  Predictor strict();
+
+  /** The positions of the training pictures that are most like an item. */
+  SimilarPictures nearest(String model, Item item);
 
   /** What the model needs for a prediction. */
   ModelInputs inputs(String model);
@@ -100,8 +107,11 @@ public interface Predictor {
 
   /** Receives the predictions for many items in their order. */
   interface PredictionReceiver {
-    /** Called once, before the first prediction, with the names of the columns of each item. */
-    void begin(List<String> columns) throws IOException;
+    /**
+     * Called once, before the first prediction, with the names of the columns of each item, and
+     * whether the model predicts a number.
+     */
+    void begin(List<String> columns, boolean number) throws IOException;
 
     /**
      * Receives a prediction.

@@ -7,7 +7,6 @@ import static io.trainyard.contract.error.ErrorCode.RUN_NOT_FOUND;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -107,7 +106,8 @@ public final class Exporter {
               origin(run, at),
               run.submission().requestHash(),
               current.labelsOf(run.id()),
-              blobOf(run));
+              blobOf(run),
+              run.annotations().threshold());
       add(writer, run, ended);
     }
     writer.finish(
@@ -215,11 +215,8 @@ public final class Exporter {
     DatasetManifest manifest = source.manifest(dataset.id());
     writer.add(ExportIndex.dataset(dataset.id()), out -> out.write(Json.bytes(dataset)));
     writer.add(ExportIndex.blob(dataset.id()), out -> source.copyBlob(dataset.id(), out));
-    for (DatasetSplit split :
-        List.of(manifest.training(), manifest.validation(), manifest.test())) {
-      for (String chunk : split.chunks()) {
-        writer.add(ExportIndex.blob(chunk), out -> source.copyBlob(chunk, out));
-      }
+    for (String blob : manifest.blobs()) {
+      writer.add(ExportIndex.blob(blob), out -> source.copyBlob(blob, out));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.model.ModelLabel;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
@@ -90,6 +91,12 @@ final class RunImportValidator {
     RunView view = run.view();
     var unused = new AnnotateRequest(view.name(), view.tags(), view.notes(), view.archived());
     run.labels().forEach(ModelLabel::check);
+    if (run.threshold() != null) {
+      var unusedThreshold = new Threshold(run.threshold());
+      require(
+          view.result() != null && view.result().confusion().size() == 2,
+          "has a threshold for a model that cannot have one");
+    }
     require(run.labels().size() <= MAX_LIST_SIZE, "has a model with too many labels");
     require(view.state().isTerminal(), "has a run that has not ended");
     require(view.reason().length() <= MAX_REASON_LENGTH, "has a run whose reason is too long");

@@ -221,7 +221,8 @@ final class AttemptController implements TrainingSessionListener {
                     ownership.owner(),
                     epoch,
                     score.accuracyOrZero(),
-                    loss),
+                    loss,
+                    Score.errorOf(score)),
                 registry -> ownership.isReportWanted(registry, epoch),
                 registry -> {}));
   }

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class CheckpointSaver {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSaver.class);
 
+  /** Delays the first checkpoint of folds, which is large, until there is something to lose. */
+  private static final Duration COST_WITH_FOLDS = Duration.ofMillis(500);
+
   private final AttemptSpec attemptSpec;
   private final ModelProvenance provenance;
   private final EngineTrainingBackend.TrainingResources resources;
@@ -62,6 +65,9 @@ final class CheckpointSaver {
     this.meters = resources.meters();
     this.failures = meters.counter(MetricNames.CHECKPOINTS_FAILED);
     this.onSaved = onSaved;
+    if (provenance.hyperparameters().folds() > 1) {
+      schedule.assumeCost(COST_WITH_FOLDS);
+    }
   }
 
   /** Starts to save a checkpoint if one is due. */
@@ -163,6 +169,7 @@ final class CheckpointSaver {
     Score score =
         epochEnded ? progress.validation().map(EvaluationResult::score).orElse(null) : null;
     int epoch = epochEnded ? progress.epochsDone() : progress.epochsDone() + 1;
-    return new Checkpoint(blobId, bytes, epoch, progress.iteration(), Score.accuracyOf(score));
+    return new Checkpoint(
+        blobId, bytes, epoch, progress.iteration(), Score.accuracyOf(score), Score.errorOf(score));
   }
 }

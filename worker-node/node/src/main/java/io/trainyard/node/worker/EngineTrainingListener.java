@@ -1,6 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
@@ -13,16 +14,22 @@ import java.util.Locale;
 
 /** Forwards the engine's reports to the run's metrics, log, checkpoints and journal events. */
 final class EngineTrainingListener implements TrainingListener {
+  /** Of more epochs, the log has only every tenth while they are quick. */
+  private static final int MANY_EPOCHS = 30;
+
   private final RunReporter reporter;
   private final TrainingControl control;
   private final TrainingSessionListener listener;
   private final CheckpointSaver checkpointSaver;
+  private final ValidationCurve curve;
 
   EngineTrainingListener(
       RunReporter reporter,
       TrainingControl control,
       TrainingSessionListener listener,
-      CheckpointSaver checkpointSaver) {
+      CheckpointSaver checkpointSaver,
+      ValidationCurve curve) {
+    this.curve = curve;
     this.reporter = reporter;
     this.control = control;
     this.listener = listener;
@@ -74,10 +81,23 @@ final class EngineTrainingListener implements TrainingListener {
   @Override
   public void epochDone(EpochReport report) {
     reporter.epochDone(report);
+    report.validation().ifPresent(result -> curve.add(report.epoch(), result.loss()));
     report
         .validation()
         .ifPresent(
             result -> listener.epochValidated(report.epoch(), result.score(), result.loss()));
+    if (!isQuickAndOneOfMany(report)) {
+      log(report);
+    }
+  }
+
+  private static boolean isQuickAndOneOfMany(EpochReport report) {
+    int epoch = report.epoch();
+    boolean shown = epoch == 1 || epoch == report.epochs() || epoch % 10 == 0;
+    return !shown && report.epochs() > MANY_EPOCHS && report.seconds() < 1;
+  }
+
+  private void log(EpochReport report) {
     reporter.info(
         String.format(
             Locale.ROOT,

@@ -7,16 +7,12 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.table.StoredTablePreparation;
+import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
-import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.LoadedDataset;
-import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.RemoteHelpers;
-import io.trainyard.node.helper.SharedData;
-import io.trainyard.node.helper.WorkerLimit;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
@@ -41,6 +37,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private final EngineTrainingBackend.TrainingResources resources;
   private final RunReporter reporter;
   private final TrainingControl control;
+  private final ValidationCurve curve = new ValidationCurve();
 
   EngineTrainingSession(
       AttemptSpec attemptSpec,
@@ -201,11 +198,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     TrainingJob job =
         startingState.applyTo(
             TrainingJob.of(
-                submitted.layout(),
-                submitted.hyperparameters(),
-                dataset.training(),
-                dataset.validation(),
-                dataset.test()),
+                    submitted.layout(),
+                    submitted.hyperparameters(),
+                    dataset.training(),
+                    dataset.validation(),
+                    dataset.test())
+                .withGroups(resources.data().groups(dataset.manifest(), control::retryUntilStop)),
             attemptSpec.steering());
     CheckpointSaver checkpointSaver =
         new CheckpointSaver(
@@ -214,49 +212,22 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             startingState.iteration(),
             resources,
             listener::checkpointSaved);
-    TrainingOutcome outcome;
-    try (RemoteHelpers helpers = helpers(job)) {
-      outcome =
-          new Trainer(System::nanoTime)
-              .train(
-                  job,
-                  new EngineTrainingListener(reporter, control, listener, checkpointSaver),
-                  control::isStopRequested,
-                  control::pendingSteering,
-                  helpers);
-    }
+    TrainingOutcome outcome =
+        new AttemptTrainer(attemptSpec, resources, reporter, control)
+            .train(
+                job,
+                new EngineTrainingListener(reporter, control, listener, checkpointSaver, curve));
     try {
       if (outcome instanceof TrainingOutcome.Stopped stopped) {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(submitted, finished, loadSeconds)
+          ? finish(submitted, job, finished, loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
       outcome.release();
     }
-  }
-
-  private RemoteHelpers helpers(TrainingJob job) {
-    Integer wanted = attemptSpec.spec().workers();
-    WorkerLimit limit = WorkerLimit.of(wanted, job);
-    if (wanted != null && limit.most() < wanted) {
-      reporter.warn(
-          "learns on "
-              + limit.most()
-              + " of "
-              + wanted
-              + " workers: each needs an item of a batch, and room in Redis for its network");
-    }
-    return new RemoteHelpers(
-        resources.exchange(),
-        new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
-        limit,
-        resources.workerId(),
-        SharedData.of(job),
-        reporter::workersMeasured,
-        System::nanoTime);
   }
 
   private SessionOutcome stopped(TrainingOutcome.Stopped stopped, CheckpointSaver checkpointSaver) {
@@ -274,11 +245,14 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome finish(
-      ModelProvenance submitted, TrainingOutcome.Finished finished, double loadSeconds) {
+      ModelProvenance submitted,
+      TrainingJob job,
+      TrainingOutcome.Finished finished,
+      double loadSeconds) {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     RunResult result =
-        new ModelSaver(resources.blobs()::putVerified)
-            .save(attemptSpec, submitted, finished, loadSeconds, control);
+        new ModelSaver(resources.blobs()::putVerified, curve)
+            .save(attemptSpec, submitted, job, finished, loadSeconds, control);
     return new SessionOutcome.Finished(result);
   }
 

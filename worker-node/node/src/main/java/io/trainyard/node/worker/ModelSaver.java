@@ -2,26 +2,32 @@ package io.trainyard.node.worker;
 
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.BestEpoch;
+import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
 final class ModelSaver {
   private static final double NANOS = 1e9;
 
   private final VerifiedBlobs blobs;
+  private final ModelAssessor assessor;
 
-  ModelSaver(VerifiedBlobs blobs) {
+  ModelSaver(VerifiedBlobs blobs, ValidationCurve curve) {
     this.blobs = blobs;
+    this.assessor = new ModelAssessor(curve);
   }
 
   /** Stores a blob and checks what has been stored. */
@@ -34,25 +40,38 @@ final class ModelSaver {
    * Stores the model; retries while the store is unavailable.
    *
    * @param submitted describes the run as it was submitted
+   * @param job has the items as the network receives them
    */
   RunResult save(
       AttemptSpec attemptSpec,
       ModelProvenance submitted,
+      TrainingJob job,
       TrainingOutcome.Finished finished,
       double loadSeconds,
       TrainingControl control) {
     long start = System.nanoTime();
     ModelProvenance provenance =
-        submitted.withProgress(
-            finished.hyperparameters(), finished.epochs(), Math.toIntExact(finished.iteration()));
-    TrainedModel trained = new TrainedModel(finished.network(), provenance);
+        submitted
+            .withProgress(
+                finished.hyperparameters(),
+                finished.epochs(),
+                Math.toIntExact(finished.iteration()))
+            .withMargin(finished.margin());
+    TrainedModel trained =
+        ModelAssessor.safeguard(
+            new TrainedModel(finished.networks(), provenance), job, finished.heldOut(), control);
+    Optional<Assessment> assessment = assessor.assess(trained, job, finished.heldOut(), control);
+    TrainedModel assessed =
+        assessment.map(found -> ModelAssessor.attach(trained, found)).orElse(trained);
     Map<String, String> attributes =
         Map.of("run", attemptSpec.runId(), "attempt", Integer.toString(attemptSpec.attempt()));
     BlobRecord model =
         control.retryUntilImmediateStop(
-            () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(trained, out), attributes));
+            () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(assessed, out), attributes));
     double saveSeconds = (System.nanoTime() - start) / NANOS;
-    return result(model, finished, seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
+    RunResult result =
+        result(model, finished, seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
+    return assessment.map(result::withAssessment).orElse(result);
   }
 
   private static RunResult result(
@@ -64,19 +83,18 @@ final class ModelSaver {
         finished.epochs(),
         finished.iteration(),
         finished.trainLoss(),
-        finished
-            .best()
-            .map(BestEpoch::score)
-            .or(() -> finished.validation().map(EvaluationResult::score))
-            .map(Score::accuracyOf)
-            .orElse(null),
+        Score.accuracyOf(finished.validationScore()),
         finished.test().score().accuracyOrZero(),
         finished.test().loss(),
         finished.test().confusion(),
         finished.imagesPerSecond(),
         seconds,
         finished.workers().isEmpty() ? null : finished.workers(),
-        finished.best().map(BestEpoch::epoch).orElse(null));
+        finished.best().map(BestEpoch::epoch).orElse(null),
+        Score.errorOf(finished.validationScore()),
+        finished.test().errors(),
+        /* estimate= */ null,
+        /* findings= */ List.of());
   }
 
   private static PhaseTimes seconds(PhaseTimes times, double load, double save) {

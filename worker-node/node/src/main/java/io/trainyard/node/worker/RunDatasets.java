@@ -7,11 +7,15 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.FoldLearner;
+import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.LoadProgressListener;
+import io.trainyard.node.dataset.LoadedDataset;
 import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.embedding.StoredEmbeddings;
 import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.FoldHelp;
 import io.trainyard.node.helper.HelpStoppedException;
 import io.trainyard.node.helper.HelperDatasetInfo;
 import io.trainyard.node.helper.JobBoard;
@@ -50,6 +54,41 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
   }
 
   JobHelp jobHelp(RunToHelp run) {
+    JobHelp encoding = encodingHelp(run);
+    if (run.spec().hyperparameters().folds() == 1) {
+      return encoding;
+    }
+    JobBoard board = board(run.runId(), run.attempt()).ofFolds();
+    JobHelp folds =
+        new JobHelper(
+            board,
+            run.spec().workers(),
+            () -> new FoldHelp(board, step -> foldLearner(run, step), System::nanoTime));
+    return stopped -> encoding.workOffJobs(stopped) || folds.workOffJobs(stopped);
+  }
+
+  private FoldLearner foldLearner(RunToHelp run, Runnable step) {
+    run.spec().hyperparameters().requireKnown();
+    DatasetManifest manifest = resources.data().manifest(run.datasetId());
+    LoadedDataset items =
+        resources
+            .data()
+            .load(
+                manifest,
+                chunks(manifest, embedding(run, manifest)),
+                (chunks, total) -> step.run());
+    TrainingJob job =
+        TrainingJob.of(
+                layout(run, manifest),
+                run.spec().hyperparameters(),
+                items.training(),
+                items.validation(),
+                items.test())
+            .withGroups(resources.data().groups(manifest, ChunkReadRetryPolicy.NO_RETRY));
+    return new FoldLearner(job, resources.workerId(), System::nanoTime);
+  }
+
+  private JobHelp encodingHelp(RunToHelp run) {
     return new JobHelper(
         board(run.runId(), run.attempt()),
         run.spec().workers(),
@@ -79,14 +118,20 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
                 () ->
                     new IllegalStateException(
                         "the dataset does not fit into this worker's memory"));
+    return new HelperDatasetInfo(layout(run, manifest), training);
+  }
+
+  private static NetworkLayout layout(RunToHelp run, DatasetManifest manifest) {
     ItemShape input =
-        embedding
+        embedding(run, manifest)
             .map(step -> ItemShape.of(step.size()))
             .orElse(new ItemShape(manifest.itemShape()));
-    return new HelperDatasetInfo(
-        NetworkLayout.of(
-            run.spec().model(), input, manifest.classes(), run.spec().hyperparameters()),
-        training);
+    return NetworkLayout.of(
+        run.spec().model(),
+        input,
+        manifest.classes(),
+        manifest.preparation(),
+        run.spec().hyperparameters());
   }
 
   private Function<Split, ChunkSource> chunks(

@@ -34,6 +34,7 @@ final class RunMeters implements AutoCloseable {
             register(MetricNames.RUN_LOSS, tags, reporter, r -> orNaN(r.progress().loss())),
             register(
                 MetricNames.RUN_ACCURACY, tags, reporter, r -> orNaN(Score.accuracyOf(r.score()))),
+            register(MetricNames.RUN_ERROR, tags, reporter, r -> orNaN(Score.errorOf(r.score()))),
             register(MetricNames.RUN_EPOCH, tags, reporter, r -> r.progress().epoch()),
             register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
   }

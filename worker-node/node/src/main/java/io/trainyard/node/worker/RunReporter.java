@@ -118,7 +118,9 @@ final class RunReporter {
             phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING
                 ? workers
                 : null,
-            /* workerLimit= */ null);
+            /* workerLimit= */ null,
+            /* encoding= */ null,
+            Score.errorOf(score));
   }
 
   /** What each worker contributes; the next progress and the next metric contain it. */
@@ -186,7 +188,8 @@ final class RunReporter {
             Score.accuracyOf(score),
             report.seconds(),
             report.imagesPerSecond(),
-            clock.instant()));
+            clock.instant(),
+            Score.errorOf(score)));
   }
 
   /** The epoch and the iteration done are the last ones, although more were planned. */

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.InvalidCheckpointException;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -8,7 +9,6 @@ import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.TrainingSnapshot;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.CorruptBlobException;
@@ -19,6 +19,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,15 +79,14 @@ final class StartingStateFinder {
     }
     TrainingCheckpoint checkpoint = readCheckpoint(start);
     requireSameEncoder(checkpoint.provenance(), submitted);
+    requireSameFolds(checkpoint.provenance(), submitted);
     if (checkpoint.state().progress().epoch().iterations() == 0) {
       // A checkpoint at the end of an epoch is only used for its network, so other hyperparameters
       // are allowed.
       return StartingState.continued(checkpoint.state().network());
     }
     checkpoint.checkFits(checkpoint.runId(), submitted);
-    TrainingSnapshot state = checkpoint.state();
-    return StartingState.resumed(
-        new TrainingSnapshot(state.network(), state.progress().withoutSteering()));
+    return StartingState.resumed(checkpoint.state().forNewTraining());
   }
 
   /** Two encoders can give equally many numbers, which the layout does not tell apart. */
@@ -93,6 +94,27 @@ final class StartingStateFinder {
     if (!Encoder.of(start.hyperparameters()).equals(Encoder.of(submitted.hyperparameters()))) {
       throw new InvalidCheckpointException("has learned with another encoder than the run's");
     }
+  }
+
+  /** With other folds, the networks would have learned the items that are held out. */
+  private static void requireSameFolds(ModelProvenance start, ModelProvenance submitted) {
+    int folds = submitted.hyperparameters().folds();
+    boolean sameItems =
+        start.datasetId().equals(submitted.datasetId())
+            && start.hyperparameters().seed() == submitted.hyperparameters().seed();
+    if (start.networkCount() != folds || (folds > 1 && !sameItems)) {
+      throw new InvalidCheckpointException("has learned with other folds than the run's");
+    }
+  }
+
+  /** A model of several networks has no moments. */
+  private static NetworkState readFolds(Path file, ModelProvenance model) throws IOException {
+    List<FloatArray> parameters = new ArrayList<>();
+    for (int fold = 0; fold < model.networkCount(); fold++) {
+      parameters.add(ModelFile.readState(file, fold).parameters());
+    }
+    return new NetworkState(
+        FloatArray.joined(parameters), FloatArray.zeros(0), model.iterations(), model.epochs());
   }
 
   private NetworkState readModel(String id, ModelProvenance submitted) {
@@ -106,10 +128,11 @@ final class StartingStateFinder {
         }
         ModelProvenance model = ModelFile.check(copy);
         requireSameEncoder(model, submitted);
+        requireSameFolds(model, submitted);
         if (!model.layout().equals(submitted.layout())) {
           throw new InvalidCheckpointException("is a model with another network than the run's");
         }
-        return ModelFile.readState(copy);
+        return model.networkCount() == 1 ? ModelFile.readState(copy) : readFolds(copy, model);
       } finally {
         Files.delete(copy);
       }

@@ -11,6 +11,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.search.SearchRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunSettingsTest {
   private static final TrainingData PHOTOS = ExampleData.pictures(150, 224, 3);
@@ -46,11 +48,11 @@ class RunSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "150, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS",
-    "2000, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_MINUTES",
+    "150, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS TRAINS_FOLDS",
+    "2000, 224, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_MINUTES TRAINS_FOLDS",
     "20000, 224, 3, resnet18, CHOSE_FAST_ENCODER ENCODING_MINUTES",
-    "150, 64, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS PICTURES_SMALL_FOR_ENCODER",
-    "150, 224, 1, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS CNN_MAY_BE_BETTER",
+    "150, 64, 3, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS PICTURES_SMALL_FOR_ENCODER TRAINS_FOLDS",
+    "150, 224, 1, dinov2-small, CHOSE_PHOTO_ENCODER ENCODING_SECONDS CNN_MAY_BE_BETTER TRAINS_FOLDS",
     "60000, 32, 3, CNN, CHOSE_FOR_PLAIN_PICTURES",
     "10000, 96, 1, CNN, CHOSE_FOR_PLAIN_PICTURES",
     "150, 16, 1, CNN, CHOSE_FOR_OTHER_ITEMS",
@@ -71,7 +73,83 @@ class RunSettingsTest {
   void drawingsGetTheCnnAndPlainTablesTheMlp() {
     assertThat(kind(chosen(ExampleData.drawings(100)))).isEqualTo("CNN");
     assertThat(reason(chosen(ExampleData.table(100))))
-        .isEqualTo("Chose the MLP, because the dataset is a table.");
+        .startsWith("Chose the MLP, because the dataset is a table.");
+  }
+
+  @Test
+  void smallTablesAndEncodedItemsGetFiveFolds() {
+    assertThat(reason(chosen(ExampleData.table(100))))
+        .endsWith("It trains 5 folds and averages them, because the dataset is small.");
+    assertThat(chosen(ExampleData.table(100)).hyperparameters().folds()).isEqualTo(5);
+    assertThat(chosen(PHOTOS).hyperparameters().folds()).isEqualTo(5);
+    assertThat(chosen(ExampleData.table(20_000)).hyperparameters().folds()).isOne();
+    assertThat(chosen(ExampleData.drawings(100)).hyperparameters().folds()).isOne();
+    assertThat(run(ModelType.MLP, ExampleData.table(100), Map.of()).hyperparameters().folds())
+        .isOne();
+  }
+
+  @Test
+  void aGivenNumberOfFoldsWins() {
+    RunSpec one = run(null, ExampleData.table(100), Map.of("folds", 1));
+
+    assertThat(one.hyperparameters().additional()).doesNotContainKey("folds");
+    assertThat(reason(one)).doesNotContain("folds");
+    assertThat(
+            run(ModelType.CNN, ExampleData.drawings(100), Map.of("folds", 3))
+                .hyperparameters()
+                .folds())
+        .isEqualTo(3);
+  }
+
+  @Test
+  void foldsThatDoNotFitAreLeftOutOrRefused() {
+    TrainingData table = ExampleData.table(100);
+    List<Integer> large = List.of(1500, 1500);
+
+    assertThat(run(null, table, Map.of("units", large)).hyperparameters().folds()).isEqualTo(2);
+    assertThatThrownBy(() -> run(null, table, Map.of("units", large, "folds", 3)))
+        .hasMessageContaining("folds can be at most 2 for this network");
+    assertThatThrownBy(() -> run(null, ExampleData.table(8), Map.of("folds", 20)))
+        .hasMessageContaining("for this dataset: each needs items of its own");
+  }
+
+  @Test
+  void aTableGetsTheTabularRecipeUnlessTheModelTypeOrAnotherRecipeIsGiven() {
+    TrainingData table = ExampleData.table(1000);
+    Hyperparameters tabular = chosen(table).hyperparameters();
+    Hyperparameters plain = run(ModelType.MLP, table, Map.of()).hyperparameters();
+
+    assertThat(tabular.additional()).containsEntry("recipe", "tabular");
+    assertThat(plain).isEqualTo(Hyperparameters.defaultsOf(ModelType.MLP, table.view()));
+    assertThat(run(null, table, Map.of("recipe", "plain", "folds", 1)).hyperparameters())
+        .isEqualTo(plain);
+    Hyperparameters asked =
+        run(ModelType.MLP, table, Map.of("recipe", "tabular")).hyperparameters();
+    assertThat(tabular.additional()).containsAllEntriesOf(asked.additional());
+    assertThat(asked.epochs()).isEqualTo(tabular.epochs());
+    assertThat(asked.learningRate()).isEqualTo(tabular.learningRate());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 9, 20, 1000, 100_000, 100_000_000})
+  void theTabularRecipeFitsTablesOfAnySize(long rows) {
+    Hyperparameters settings = chosen(ExampleData.table(rows)).hyperparameters();
+
+    assertThat(settings.additional().containsKey("keep")).isEqualTo(rows >= 10);
+    assertThat(settings.epochs() * rows).isLessThanOrEqualTo(Math.max(4_000_000, 4 * rows));
+  }
+
+  @Test
+  void aSearchOfATableWithoutATypeVariesTheTabularRecipe() {
+    SearchRequest search =
+        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS);
+
+    RunSpec trial =
+        cluster
+            .settings()
+            .complete(null, search.common(), GivenSettings.of(search), ExampleData.table(1000));
+
+    assertThat(trial.hyperparameters().additional()).containsEntry("recipe", "tabular");
   }
 
   @Test
@@ -128,7 +206,7 @@ class RunSettingsTest {
 
     assertThat(kind(spec)).isEqualTo("resnet18");
     assertThat(spec.hyperparameters().additional()).containsEntry("units", List.of(7));
-    assertThat(reason(spec)).endsWith("`trainyard train cnn` may be better.");
+    assertThat(reason(spec)).contains("`trainyard train cnn` may be better.");
   }
 
   @Test
@@ -150,10 +228,12 @@ class RunSettingsTest {
     TrainingData texts = ExampleData.table(100, true);
     Hyperparameters hashed = run(ModelType.MLP, texts, Map.of()).hyperparameters();
 
-    assertThat(hashed).isEqualTo(run(null, texts, Map.of("encoder", "none")).hyperparameters());
+    assertThat(hashed)
+        .isEqualTo(run(null, texts, Map.of("encoder", "none", "folds", 1)).hyperparameters());
     assertThat(chosen(texts).hyperparameters().additional())
         .containsAllEntriesOf(hashed.additional())
-        .hasSize(hashed.additional().size() + 1);
+        .containsKeys("encoder", "folds")
+        .hasSize(hashed.additional().size() + 2);
   }
 
   @Test

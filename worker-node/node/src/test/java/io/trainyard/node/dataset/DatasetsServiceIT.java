@@ -14,6 +14,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.service.DatasetUpload;
@@ -441,6 +442,11 @@ class DatasetsServiceIT {
         .allSatisfy(chunk -> assertThat(chunk.cached()).isTrue())
         .allSatisfy(chunk -> assertThat(chunk.copies()).isEqualTo(map.replicas()));
     assertThat(folder.resolve("staging")).isEmptyDirectory();
+    assertThat(datasets.items("numbers", Split.TEST, List.of(7L), 256).samples().get(0).cells())
+        .containsOnlyKeys("size", "weight", "kind");
+    assertThat(catalog.referencedBlobs()).hasSize((int) rows("blobs"));
+    datasets.remove("numbers");
+    assertThat(rows("blobs")).isZero();
   }
 
   @Test

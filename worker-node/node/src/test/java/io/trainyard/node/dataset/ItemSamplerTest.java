@@ -38,7 +38,7 @@ class ItemSamplerTest {
 
     List<ItemSample> samples =
         ItemSampler.pick(
-            new OneNumber(feature.standardised(value)), List.of("a"), List.of(feature));
+            new OneNumber(feature.standardised(value)), List.of("a"), List.of(feature), null);
 
     assertThat(samples).containsExactly(ItemSample.row("a", List.of(shown)));
   }

@@ -56,7 +56,7 @@ class UploadDigestTest {
 
     assertThat(fingerprint(new Content.Csv(new UploadedFile(file, "t.csv"), null)))
         .as(CHANGED)
-        .isEqualTo("ea24d379de98f4d456d4249cd4fd420e282f60faa3dd60cdb905e4a3ad078264");
+        .isEqualTo("aaa2fd51399d993f54e9d7354cf7dc7967d753889102f2417aa200dc5c6fe70e");
   }
 
   @Test
@@ -71,7 +71,7 @@ class UploadDigestTest {
 
     assertThat(fingerprint(new Content.Pictures(new UploadedFile(file, "p.zip"), null)))
         .as(CHANGED)
-        .isEqualTo("16da7e69a84825bd02ba244725b6e9adf6f908c68a3fb672eb539e7cdfea74ff");
+        .isEqualTo("b794ab6b083e7ccb7b8c9eaefb11a2fedecb78a1e73340942f17e70e3cd6bf13");
   }
 
   private static void writePicture(int number, OutputStream out) throws IOException {
@@ -92,6 +92,7 @@ class UploadDigestTest {
       hash.update(Json.bytes(Objects.requireNonNull(dataset.preparation())));
       IndexedItems items = dataset.training();
       for (long index = 0; index < items.items(); index++) {
+        hash.update(Json.bytes(dataset.arrangement().splits().splitOf(index)));
         ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
         items.read(index, item);
         hash.update(item.flip());

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -78,6 +79,12 @@ record FakeDatasets(FakeBackend backend) implements Datasets {
   @Override
   public ChunkMap chunks(String ref) {
     return backend.answer("chunks " + ref, Route.DATASET_CHUNKS, ChunkMap.class);
+  }
+
+  @Override
+  public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
+    return backend.answer(
+        "items " + ref + " " + split + " " + positions, Route.DATASET_SAMPLES, SampleList.class);
   }
 
   @Override

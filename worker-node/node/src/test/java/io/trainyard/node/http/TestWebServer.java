@@ -84,6 +84,7 @@ final class TestWebServer implements AutoCloseable {
             new FakeUploads(fakeBackend),
             new FakeModels(fakeBackend),
             new FakeModels(fakeBackend),
+            new FakeModels(fakeBackend),
             new FakeEncoders(fakeBackend),
             new FakeClusterServices.FakeWorkers(fakeBackend),
             new FakeClusterServices.FakeAudits(fakeBackend),

@@ -15,6 +15,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
@@ -41,6 +42,11 @@ class BackgroundDatasetLookupTest {
 
     @Override
     public ChunkMap chunks(String ref) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
       throw new UnsupportedOperationException();
     }
 

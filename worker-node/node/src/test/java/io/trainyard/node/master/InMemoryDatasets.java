@@ -5,12 +5,15 @@ import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Datasets by name, by default with 1,000 items like MNIST's. For one thread. */
@@ -27,6 +31,7 @@ public final class InMemoryDatasets implements Datasets {
   @Nullable String kind;
   long trainingItems = 1_000;
   long validationItems = 200;
+  @Nullable NumberLabel numberLabel;
   List<Integer> itemShape = List.of(28, 28, 1);
   int classes = 10;
 
@@ -54,12 +59,20 @@ public final class InMemoryDatasets implements Datasets {
         1,
         1,
         List.of(),
-        kind,
-        null);
+        Objects.requireNonNullElse(kind, DatasetManifest.IMAGE_CLASSIFICATION),
+        List.of(),
+        List.of(),
+        List.of(),
+        numberLabel);
   }
 
   @Override
   public ChunkMap chunks(String ref) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
     throw new UnsupportedOperationException();
   }
 
@@ -91,6 +104,20 @@ public final class InMemoryDatasets implements Datasets {
   @Override
   public DatasetManifest manifest(String id) {
     DatasetSplit none = new DatasetSplit(0, List.of());
+    if (numberLabel != null) {
+      return new DatasetManifest(
+          DatasetManifest.IMAGE_CLASSIFICATION,
+          itemShape,
+          1,
+          List.of("weight"),
+          false,
+          null,
+          null,
+          none,
+          none,
+          none,
+          new PicturePreparation(PicturePreparation.Fit.PAD, null, numberLabel));
+    }
     return DatasetManifest.ofPictures(itemShape, List.of(), false, none, none, none);
   }
 

@@ -14,6 +14,8 @@ import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +37,8 @@ class ModelServiceTest {
           new CopyRecorder(copied),
           new ModelService.OnnxWriter() {
             @Override
-            public void write(String model, OutputStream out) {
-              copied.add("onnx of " + model);
+            public void write(String model, @Nullable Double threshold, OutputStream out) {
+              copied.add("onnx of " + model + (threshold == null ? "" : " from " + threshold));
             }
 
             @Override
@@ -67,6 +70,29 @@ class ModelServiceTest {
     assertRefused(() -> service.find("feed"), ErrorCode.INVALID_REQUEST, "several");
     assertRefused(() -> service.find("f"), ErrorCode.MODEL_NOT_FOUND, "\"f\"");
     assertRefused(() -> service.find("x\u001b[2J"), ErrorCode.MODEL_NOT_FOUND, "x?[2J");
+  }
+
+  @Test
+  void onlyAModelOfTwoClassesKeepsAThreshold() throws IOException {
+    Owner owner = scenario.worker("worker-2");
+    List<List<Integer>> confusion = List.of(List.of(4, 1), List.of(0, 5));
+    PhaseTimes times = new PhaseTimes(0, 1, 0, 0, 0);
+    RunResult two = new RunResult("feed0003", 1, 1, 1, 1, 0.1, 0.9, 0.9, 0.2, confusion, 1, times);
+    scenario.running("run-c", owner).then(new Succeeded("run-c", 1, owner, two));
+
+    assertThat(service.setThreshold("run-c", new Threshold(0.3)).threshold()).isEqualTo(0.3);
+    service.writeOnnx("run-c", OutputStream.nullOutputStream());
+
+    assertThat(copied).containsExactly("onnx of feed0003 from 0.3");
+    assertThat(service.setThreshold("run-c", new Threshold(Threshold.EVEN)).threshold()).isNull();
+    assertRefused(
+        () -> service.setThreshold("run-a", new Threshold(0.3)),
+        ErrorCode.INVALID_REQUEST,
+        "two classes");
+    assertRefused(
+        () -> service.setThreshold("run-c", new Threshold(1)),
+        ErrorCode.INVALID_REQUEST,
+        "below 1");
   }
 
   @Test

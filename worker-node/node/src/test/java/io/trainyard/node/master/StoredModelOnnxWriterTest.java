@@ -29,7 +29,7 @@ class StoredModelOnnxWriterTest {
             });
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    exporter.write("m", out);
+    exporter.write("m", null, out);
 
     List<String> names = new ArrayList<>();
     try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(out.toByteArray()))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -12,8 +13,10 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunViews;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -138,6 +141,22 @@ class SubmissionServiceTest {
     storeTable();
 
     assertRefused(ModelType.MLP, key, value, key + " needs pictures, and this dataset has none.");
+  }
+
+  @Test
+  void aRunWithANumberIsScoredByItsErrorFromTheStartAndHasNoClassWeights() {
+    datasets.classes = 1;
+    datasets.numberLabel =
+        new NumberLabel(
+            5, new NumberLabel.Levels(0, 9, 5, 2), new NumberLabel.Targets(0, 9, null, 5, 2));
+
+    assertRefused(
+        ModelType.MLP,
+        "classWeights",
+        "balanced",
+        "classWeights needs classes, and the label of this dataset is a number.");
+    assertThat(RunViews.of(submit(ModelType.MLP, TaskRequest.DEFAULTS), null, null).scoreMetric())
+        .isEqualTo(ScoreMetric.ERROR);
   }
 
   @Test

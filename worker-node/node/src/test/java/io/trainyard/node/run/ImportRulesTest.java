@@ -50,6 +50,17 @@ class ImportRulesTest {
   }
 
   @Test
+  void importedModelKeepsItsThreshold() {
+    EndedRun run = succeeded();
+
+    here.then(
+        new Imported(
+            "a", null, new EndedRun(run.view(), run.origin(), "hash", run.labels(), "m", 0.3)));
+
+    assertThat(here.run("a").annotations().threshold()).isEqualTo(0.3);
+  }
+
+  @Test
   void onlyANewRunIdIsImported() {
     here.submitted("a");
     here.then(new Imported("a", null, succeeded()));

@@ -12,11 +12,16 @@ import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunProgress.Phase;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +59,41 @@ class RunViewsTest {
 
     scenario.then(new Succeeded("a", 1, owner, RunScenario.result()));
     assertThat(RunViews.of(scenario.run("a"), null, null).workerLimit()).isNull();
+  }
+
+  @Test
+  void aListHasTheEstimateOfAnOlderRunButNeitherItsMatrixNorFindings() {
+    Owner owner = scenario.worker("worker-1");
+    RunResult older =
+        new RunResult(
+            "model",
+            1,
+            1,
+            1,
+            10,
+            0.1,
+            0.9,
+            0.8,
+            0.2,
+            List.of(List.of(5, 1), List.of(1, 3)),
+            1000,
+            new PhaseTimes(0, 1, 0, 0, 0));
+    Assessment found =
+        Assessment.of(older, List.of())
+            .withFindings(List.of(FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), 10)));
+    scenario.running("a", owner).then(new Succeeded("a", 1, owner, older));
+    scenario.running("b", owner).then(new Succeeded("b", 1, owner, older.withAssessment(found)));
+
+    for (String run : List.of("a", "b")) {
+      assertThat(
+              Json.text(RunViews.of(scenario.run(run), null, null, null, RunViews.Detail.SUMMARY)))
+          .contains(
+              "\"estimate\":{\"metric\":\"accuracy\",\"value\":0.8,",
+              "\"baseline\":0.6,",
+              "\"confusion\":[]")
+          .doesNotContain("findings");
+    }
+    assertThat(Json.text(RunViews.of(scenario.run("b"), null, null))).contains("findings");
   }
 
   private static RunSpec forWorkers(int workers) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelFile;
@@ -69,7 +70,7 @@ final class LargeNetworkMain implements TrainingListener {
             test.submitted.layout(), test.submitted.hyperparameters(), items, items, items);
     test.train(job, true).release();
     System.out.println("saved a checkpoint");
-    test.save(test.train(job.resumingFrom(test.read(), List.of()), false), folder);
+    test.save(job, test.train(job.resumingFrom(test.read(), List.of()), false), folder);
   }
 
   private TrainingOutcome train(TrainingJob job, boolean stopped) throws IOException {
@@ -93,13 +94,14 @@ final class LargeNetworkMain implements TrainingListener {
     }
   }
 
-  private void save(TrainingOutcome outcome, Path folder) throws IOException {
+  private void save(TrainingJob job, TrainingOutcome outcome, Path folder) throws IOException {
     Path model = folder.resolve("model.zip");
     RunSpec spec = new RunSpec(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
-    new ModelSaver((kind, content, attributes) -> store(model, content))
+    new ModelSaver((kind, content, attributes) -> store(model, content), new ValidationCurve())
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null),
             submitted,
+            job,
             (TrainingOutcome.Finished) outcome,
             0,
             new TrainingControl(() -> true));

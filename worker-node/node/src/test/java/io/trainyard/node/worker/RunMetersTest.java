@@ -41,6 +41,14 @@ class RunMetersTest {
       assertThat(value(MetricNames.RUN_ACCURACY)).isEqualTo(0.9);
       assertThat(value(MetricNames.RUN_EPOCH)).isEqualTo(1);
       assertThat(value(MetricNames.RUN_SPEED)).isEqualTo(2000);
+      assertThat(value(MetricNames.RUN_ERROR)).isNaN();
+
+      EvaluationResult number =
+          new EvaluationResult(100, ScoreMetric.ERROR.of(1200), 0.4, List.of());
+      reporter.epochDone(new EpochReport(2, 3, 20, 0.5, Optional.of(number), 1, 2000));
+
+      assertThat(value(MetricNames.RUN_ERROR)).isEqualTo(1200);
+      assertThat(value(MetricNames.RUN_ACCURACY)).isNaN();
     }
     assertThat(registry.getMeters()).isEmpty();
   }

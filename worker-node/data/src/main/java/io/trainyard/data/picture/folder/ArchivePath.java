@@ -103,6 +103,11 @@ public record ArchivePath(List<String> folders, String file) {
 
   @Override
   public String toString() {
-    return Words.printable(folders.isEmpty() ? file : String.join("/", folders) + "/" + file);
+    return Words.printable(whole());
+  }
+
+  /** The path without a limit to its length. */
+  public String whole() {
+    return folders.isEmpty() ? file : String.join("/", folders) + "/" + file;
   }
 }

@@ -1,6 +1,10 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetErrors;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,15 +31,20 @@ final class LabelColumns {
           "classid",
           "labelid");
 
+  private static final int MAX_NAMED = 8;
+
   private final List<String> columns;
+  private final List<String> numbers;
   private final Set<String> pictures;
   private final Map<String, Integer> matches = new HashMap<>();
   private final Map<String, Set<String>> values = new HashMap<>();
 
   /**
+   * @param numbers the columns with numbers that are no ids
    * @param pictures the names of some pictures, without folders and endings
    */
-  LabelColumns(List<String> columns, Set<String> pictures) {
+  LabelColumns(List<String> columns, List<String> numbers, Set<String> pictures) {
+    this.numbers = numbers;
     this.columns = columns;
     this.pictures = pictures;
   }
@@ -60,10 +69,51 @@ final class LabelColumns {
     return matches.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
   }
 
-  /** The column with the classes: one of the usual names, or the only one with few values. */
-  Optional<String> label() {
+  /**
+   * The column with the labels. Throws INVALID_DATASET if the user must name it, or has named an
+   * unknown one.
+   */
+  Optional<String> label(LabelChoice choice) {
     List<String> possible =
         columns.stream().filter(column -> !picture().equals(Optional.of(column))).toList();
+    String named = choice.column();
+    if (named != null) {
+      return Optional.of(find(named, possible));
+    }
+    List<String> quantities = possible.stream().filter(numbers::contains).toList();
+    return choice.kind() == LabelKind.NUMBER
+        ? number(quantities)
+        : classes(possible)
+            .or(() -> quantities.size() == 1 ? number(quantities) : Optional.empty());
+  }
+
+  private static String find(String named, List<String> possible) {
+    return possible.stream()
+        .filter(named.strip()::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                DatasetErrors.invalidOption(
+                        "label",
+                        "The table beside the pictures has no column \"%s\", but %s."
+                            .formatted(Words.printable(named), Words.some(possible, MAX_NAMED)))
+                    .withReason(ReasonCode.UNKNOWN_COLUMN, Words.printable(named)));
+  }
+
+  private static Optional<String> number(List<String> quantities) {
+    if (quantities.size() > 1) {
+      throw DatasetErrors.missingOption(
+              "label",
+              "Which column has the number to predict: %s? Name it with the option label (--label)."
+                  .formatted(Words.some(quantities, MAX_NAMED)),
+              quantities)
+          .withReason(ReasonCode.CLASSES_UNCLEAR);
+    }
+    return quantities.stream().findFirst();
+  }
+
+  /** The column with the classes: one of the usual names, or the only one with few values. */
+  private Optional<String> classes(List<String> possible) {
     List<String> withFewValues = possible.stream().filter(this::hasFewValues).toList();
     return CLASS_COLUMNS.stream()
         .flatMap(name -> withFewValues.stream().filter(column -> plain(column).equals(name)))

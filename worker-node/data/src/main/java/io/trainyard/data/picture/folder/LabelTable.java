@@ -1,8 +1,11 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.TableRows;
+import io.trainyard.data.table.cell.CellParser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -12,12 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Classes that a table beside the pictures lists, with the name of a picture in each row. */
+/**
+ * Classes or numbers that a table beside the pictures lists, with the name of a picture in each
+ * row.
+ */
 final class LabelTable implements ClassSource {
   private final Map<String, String> classes;
+  private final Optional<String> numberName;
+  private final boolean aboveFolders;
 
-  private LabelTable(Map<String, String> classes) {
+  private LabelTable(
+      Map<String, String> classes, Optional<String> numberName, boolean aboveFolders) {
     this.classes = classes;
+    this.numberName = numberName;
+    this.aboveFolders = aboveFolders;
   }
 
   /**
@@ -25,26 +36,36 @@ final class LabelTable implements ClassSource {
    *
    * @param folder for files that are needed meanwhile
    * @param pictures the names of some pictures, without folders and endings
-   * @return empty if the file does not list pictures with their classes
+   * @return empty if the file does not list pictures with their labels
+   * @throws TrainyardException INVALID_DATASET if it lists the pictures, but the choice does not
+   *     fit it
    */
-  static Optional<LabelTable> read(DatasetFile file, Path folder, Set<String> pictures)
-      throws IOException {
+  static Optional<LabelTable> read(
+      DatasetFile file, Path folder, Set<String> pictures, LabelChoice choice) throws IOException {
+    LabelColumns columns;
     try {
-      LabelColumns columns = columns(file, folder, pictures);
-      Optional<String> picture = columns.picture();
-      Optional<String> label = columns.label();
-      return picture.isEmpty() || label.isEmpty()
-          ? Optional.empty()
-          : Optional.of(new LabelTable(classes(file, folder, picture.get(), label.get())));
+      columns = columns(file, folder, pictures);
     } catch (TrainyardException e) {
       return Optional.empty(); // It is no table, but for example a licence.
+    }
+    Optional<String> label = columns.picture().flatMap(listed -> columns.label(choice));
+    if (label.isEmpty()) {
+      return Optional.empty();
+    }
+    try (TableRows rows = TableRows.open(file, folder)) {
+      Optional<CellParser> numbers = rows.numberLabel(label.get(), choice.kind());
+      return Optional.of(
+          new LabelTable(
+              labels(rows, columns.picture().orElseThrow(), label.get(), numbers),
+              numbers.map(parser -> Words.printable(label.get())),
+              choice.column() != null));
     }
   }
 
   private static LabelColumns columns(DatasetFile file, Path folder, Set<String> pictures)
       throws IOException {
     try (TableRows rows = TableRows.open(file, folder)) {
-      LabelColumns columns = new LabelColumns(rows.columns(), pictures);
+      LabelColumns columns = new LabelColumns(rows.columns(), rows.numberColumns(), pictures);
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         columns.add(row.get());
       }
@@ -52,21 +73,36 @@ final class LabelTable implements ClassSource {
     }
   }
 
-  private static Map<String, String> classes(
-      DatasetFile file, Path folder, String picture, String label) throws IOException {
+  private static Map<String, String> labels(
+      TableRows rows, String picture, String label, Optional<CellParser> numbers)
+      throws IOException {
     Map<String, String> classes = new HashMap<>();
     Map<String, String> names = new HashMap<>();
-    try (TableRows rows = TableRows.open(file, folder)) {
-      for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-        String name = row.get().getOrDefault(label, "").strip();
-        if (!name.isEmpty()) {
-          // One string for each class, not for each row.
-          classes.put(
-              path(row.get().getOrDefault(picture, "")), names.computeIfAbsent(name, same -> same));
-        }
+    for (var row = rows.next(); row.isPresent(); row = rows.next()) {
+      String cell = row.get().getOrDefault(label, "").strip();
+      String name = numbers.map(parser -> plain(parser.parse(cell))).orElse(cell);
+      if (!name.isEmpty()) {
+        // One string for each class, not for each row.
+        classes.put(
+            path(row.get().getOrDefault(picture, "")), names.computeIfAbsent(name, same -> same));
       }
     }
     return classes;
+  }
+
+  /** Empty for a gap. */
+  private static String plain(double number) {
+    return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";
+  }
+
+  /** The column, if the labels are numbers. */
+  Optional<String> numberName() {
+    return numberName;
+  }
+
+  /** Whether it also labels pictures whose folders would be their classes. */
+  boolean isAboveFolders() {
+    return aboveFolders || numberName.isPresent();
   }
 
   /** The table may name a picture with some of its folders, or without any. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -75,17 +76,18 @@ public final class PictureArchive implements AutoCloseable {
    *
    * @param folder for tables that are unpacked meanwhile
    * @param knownClasses the classes of the training pictures, if these are the test pictures
-   * @param classLevel 1 for the outermost folders that can be classes, 2 for those in them
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if it is no zip archive,
    *     or if nothing tells the classes
    */
   public static PictureArchive open(
-      DatasetFile file, Path folder, Collection<String> knownClasses, int classLevel)
+      DatasetFile file, Path folder, Collection<String> knownClasses, LabelChoice label)
       throws IOException {
     UntrustedZipFile zip = UntrustedZipFile.open(file);
     try {
       return new PictureArchive(
-          zip, PlaceDetection.find(zip, folder, new PictureLayout(knownClasses, classLevel)));
+          zip,
+          PlaceDetection.find(
+              zip, folder, new PictureLayout(knownClasses, label.classLevel()), label));
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;
@@ -123,6 +125,11 @@ public final class PictureArchive implements AutoCloseable {
         .map(LeftOutFiles::words)
         .forEach(notes::add);
     return notes;
+  }
+
+  /** What the label is called if it is a number, which then stands in place of each class. */
+  public Optional<String> numberName() {
+    return places.numberName();
   }
 
   /** The number of files that have the name of a picture. */

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.Optional;
 
 /**
@@ -7,12 +8,21 @@ import java.util.Optional;
  *
  * @param note a sentence that says where the classes come from, if not from the folders
  */
-record PicturePlaces(PictureLayout layout, ClassSource source, Optional<String> note) {
+record PicturePlaces(
+    PictureLayout layout, ClassSource source, Optional<String> note, LabelChoice choice) {
   SplitAndClass find(ArchivePath picture) {
     SplitAndClass place = layout.find(picture);
     return place.className().isPresent()
+            && !(source instanceof LabelTable table && table.isAboveFolders())
         ? place
         : new SplitAndClass(place.split(), source.classOf(picture));
+  }
+
+  /** What the label is called if it is a number. */
+  Optional<String> numberName() {
+    return source instanceof LabelTable table
+        ? table.numberName()
+        : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
   }
 
   /** Whether a file is used although it is no picture: it may be the table with the classes. */

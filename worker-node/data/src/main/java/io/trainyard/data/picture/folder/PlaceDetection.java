@@ -25,11 +25,13 @@ final class PlaceDetection {
 
   private final UntrustedZipFile zip;
   private final PictureLayout layout;
+  private final LabelChoice choice;
   private final Set<String> namesWithoutClass = new HashSet<>();
   private final FileNameClasses fileNames = new FileNameClasses();
   private final List<ZipEntry> tables = new ArrayList<>();
 
-  private PlaceDetection(UntrustedZipFile zip, PictureLayout layout) {
+  private PlaceDetection(UntrustedZipFile zip, PictureLayout layout, LabelChoice choice) {
+    this.choice = choice;
     this.zip = zip;
     this.layout = layout;
   }
@@ -40,9 +42,10 @@ final class PlaceDetection {
    * @param folder for tables that are unpacked meanwhile
    * @param layout still empty
    */
-  static PicturePlaces find(UntrustedZipFile zip, Path folder, PictureLayout layout)
+  static PicturePlaces find(
+      UntrustedZipFile zip, Path folder, PictureLayout layout, LabelChoice choice)
       throws IOException {
-    PlaceDetection detection = new PlaceDetection(zip, layout);
+    PlaceDetection detection = new PlaceDetection(zip, layout, choice);
     detection.readLayout();
     detection.readNames();
     return detection.places(folder);
@@ -94,7 +97,7 @@ final class PlaceDetection {
             tables.add(entry);
           }
           SplitAndClass place = layout.find(path);
-          if (path.isPicture() && place.className().isEmpty()) {
+          if (path.isPicture() && (choice.asksForTable() || place.className().isEmpty())) {
             if (namesWithoutClass.size() < MAX_NAMES) {
               namesWithoutClass.add(path.stem());
             }
@@ -107,28 +110,42 @@ final class PlaceDetection {
 
   private PicturePlaces places(Path folder) throws IOException {
     if (namesWithoutClass.isEmpty()) {
-      return new PicturePlaces(layout, ClassSource.NONE, layout.note());
+      return new PicturePlaces(layout, ClassSource.NONE, layout.note(), choice);
     }
     for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
       Optional<LabelTable> table = readTable(entry, folder);
-      if (table.isPresent()) {
-        String note = ImportNote.CLASSES_FROM_TABLE.sentence(ArchivePath.parse(entry.getName()));
-        return new PicturePlaces(layout, table.get(), Optional.of(note));
+      if (table.isPresent() && (table.get().numberName().isEmpty() || wantsNumbers())) {
+        ArchivePath path = ArchivePath.parse(entry.getName());
+        String note =
+            table
+                .get()
+                .numberName()
+                .map(column -> ImportNote.NUMBERS_FROM_TABLE.sentence(column, path))
+                .orElseGet(() -> ImportNote.CLASSES_FROM_TABLE.sentence(path));
+        return new PicturePlaces(layout, table.get(), Optional.of(note), choice);
       }
     }
     if (layout.hasClasses()) {
-      return new PicturePlaces(layout, ClassSource.NONE, layout.note());
+      return new PicturePlaces(layout, ClassSource.NONE, layout.note(), choice);
     }
     if (fileNames.areClasses()) {
       String note = ImportNote.CLASSES_FROM_NAMES.sentence();
-      return new PicturePlaces(layout, fileNames, Optional.of(note));
+      return new PicturePlaces(layout, fileNames, Optional.of(note), choice);
     }
     throw DatasetErrors.invalidFile(
             "No classes were found for the pictures in "
                 + zip.file().name()
                 + ": put them into one folder for each class, such as cat/1.jpg and dog/1.jpg. At"
-                + " least two classes are needed.")
+                + " least two classes are needed."
+                + (tables.isEmpty()
+                    ? ""
+                    : " To learn a column of the table beside them, name it with the option label (--label)."))
         .withReason(ReasonCode.PICTURES_WITHOUT_CLASSES, zip.file().name());
+  }
+
+  /** A table of sizes or dates may lie beside pictures that have classes. */
+  private boolean wantsNumbers() {
+    return choice.asksForTable() || !(layout.hasClasses() || fileNames.areClasses());
   }
 
   private Optional<LabelTable> readTable(ZipEntry entry, Path folder) throws IOException {
@@ -136,7 +153,7 @@ final class PlaceDetection {
     try (InputStream in = zip.open(entry)) {
       Files.write(copy, in.readNBytes(UnpackedSizeLimit.MAX_FILE_BYTES));
       String name = ArchivePath.parse(entry.getName()).file();
-      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass);
+      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass, choice);
     } finally {
       Files.deleteIfExists(copy);
     }

@@ -32,7 +32,7 @@ final class TimeOfDayParser {
     while (at > start && take(' ')) {
       // Korean and Japanese write the half of the day first.
     }
-    int hours = number(3);
+    int hours = number(5);
     if (hours < 0 || !take(':')) {
       return Double.NaN;
     }

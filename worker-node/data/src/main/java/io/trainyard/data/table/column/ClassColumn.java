@@ -2,15 +2,19 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the column with the classes: by a usual name or, failing that, the only column that could
@@ -51,6 +55,12 @@ final class ClassColumn {
           "quality",
           "verdict");
 
+  /** Usual names that are just as usual for inputs. */
+  private static final Set<String> PROPERTY_NAMES =
+      Set.of("kind", "category", "variety", "quality");
+
+  private static final Set<String> NUMBER_NAMES = Set.of("label", "target");
+
   /** A column of numbers with more different ones is taken for classes only by its name. */
   private static final int MAX_NUMBERS = 10;
 
@@ -58,7 +68,7 @@ final class ClassColumn {
   private static final int FEW_CLASSES = 20;
 
   /** Where there are more classes, each needs so many rows on average. */
-  private static final int MIN_ROWS_OF_NUMBER = 5;
+  static final int MIN_ROWS_OF_NUMBER = 5;
 
   private static final int MIN_ROWS_OF_WORD = 2;
 
@@ -84,8 +94,34 @@ final class ClassColumn {
    *     option label, if it is not clear
    */
   static TableColumn find(
-      List<TableColumn> columns, List<TableColumn> informative, boolean header) {
-    return new ClassColumn(columns, informative, header).find();
+      List<TableColumn> columns,
+      List<TableColumn> informative,
+      boolean header,
+      @Nullable LabelKind kind) {
+    ClassColumn finder = new ClassColumn(columns, informative, header);
+    return kind == LabelKind.NUMBER ? finder.findNumber() : finder.find();
+  }
+
+  private TableColumn findNumber() {
+    List<TableColumn> numbers =
+        informative.stream().filter(c -> c.use() == ColumnUse.NUMBER).toList();
+    return namedNumber()
+        .orElseThrow(
+            () ->
+                DatasetErrors.missingOption(
+                        "label",
+                        "Which column has the number to predict? Name it with the option label (--label).",
+                        numbers.stream().map(this::reference).toList())
+                    .withReason(ReasonCode.CLASSES_UNCLEAR));
+  }
+
+  /** The only column of numbers with a name such as target. */
+  private Optional<TableColumn> namedNumber() {
+    List<TableColumn> named =
+        informative.stream()
+            .filter(c -> header && c.use() == ColumnUse.NUMBER && hasName(c, NUMBER_NAMES))
+            .toList();
+    return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
   }
 
   private TableColumn find() {
@@ -96,10 +132,27 @@ final class ClassColumn {
               .filter(column -> isCandidate(column, ClassNumbering.MAX_CLASSES))
               .toList();
       if (named.size() == 1) {
-        return named.get(0);
+        TableColumn found = named.get(0);
+        boolean inner = informative.indexOf(found) < informative.size() - 1;
+        return inner && hasName(found, PROPERTY_NAMES) ? unlessQuantity(found) : found;
       }
     }
-    return findByPosition();
+    return namedNumber()
+        .filter(NumberLabelDetection::isNumber)
+        .orElseGet(() -> unlessQuantity(findByPosition()));
+  }
+
+  /** Asks instead of guessing if the table starts or ends with a number such as a price. */
+  private TableColumn unlessQuantity(TableColumn guess) {
+    if (informative.isEmpty()) {
+      return guess;
+    }
+    TableColumn last = informative.get(informative.size() - 1);
+    if (Stream.of(informative.get(0), last)
+        .anyMatch(end -> !end.equals(guess) && NumberLabelDetection.isNamedQuantity(end))) {
+      throw question(last);
+    }
+    return guess;
   }
 
   static boolean hasClassName(TableColumn column) {
@@ -146,6 +199,10 @@ final class ClassColumn {
     boolean firstFits = candidates.contains(first) && (words.isEmpty() || words.contains(first));
     if (lastFits && !firstFits) {
       return last;
+    }
+    // Words among the inputs of a table that ends with a price are seldom its label.
+    if (header && !firstFits && NumberLabelDetection.isNumber(last)) {
+      throw question(last);
     }
     if (words.size() == 1 && (!candidates.contains(last) || (!header && firstFits))) {
       return words.get(0);
@@ -194,24 +251,53 @@ final class ClassColumn {
                   .formatted(end.name(), only))
           .withReason(ReasonCode.ONE_CLASS, only);
     }
+    return choice(last);
+  }
+
+  /** Offers the columns with classes, and the numbers that are most likely meant. */
+  private RuntimeException choice(TableColumn last) {
+    List<TableColumn> offered = offered(last);
     String names =
-        Words.some(candidates.stream().map(TableColumn::name).toList(), MAX_CANDIDATES_NAMED);
+        Words.some(offered.stream().map(TableColumn::name).toList(), MAX_CANDIDATES_NAMED);
     String which =
-        candidates.isEmpty()
-            ? "No column has few different values, as classes do."
-            : candidates.size() == 1
+        offered.isEmpty()
+            ? "No column has numbers, or few different values as classes do."
+            : offered.size() == 1
                 ? "It could be " + names + "."
                 : "It could be one of these: " + names + ".";
-    String quantity = isQuantity(last) ? " " + quantityOf(last) : "";
+    String quantity =
+        NumberLabelDetection.isNumber(last)
+            ? " Column %s is a quantity, which would be learned as a number.".formatted(last.name())
+            : isQuantity(last) && last.use() != ColumnUse.DATE ? " " + quantityOf(last) : "";
     TrainyardException unclear =
         DatasetErrors.missingOption(
             "label",
-            "Which column has the classes? %s%s Name it with the option label (--label)."
+            "Which column is to be predicted? %s%s Name it with the option label (--label)."
                 .formatted(which, quantity),
-            candidates.stream().map(this::reference).toList());
-    return candidates.isEmpty() && isQuantity(last)
+            offered.stream().map(this::reference).toList());
+    return offered.isEmpty() && isQuantity(last)
         ? unclear.withReason(ReasonCode.NO_CLASSES, last.name(), last.profile().texts().size())
         : unclear.withReason(ReasonCode.CLASSES_UNCLEAR);
+  }
+
+  /** The likeliest come first if the question cannot name all. */
+  private List<TableColumn> offered(TableColumn last) {
+    List<TableColumn> all =
+        informative.stream()
+            .filter(
+                column ->
+                    candidates.contains(column)
+                        || NumberLabelDetection.isNamedQuantity(column)
+                        || (column.use() == ColumnUse.NUMBER
+                            && (candidates.isEmpty() || column.equals(last))))
+            .toList();
+    return all.size() <= MAX_CANDIDATES_NAMED
+        ? all
+        : all.stream()
+            .sorted(
+                Comparator.comparing(
+                    c -> !c.equals(last) && !NumberLabelDetection.isNamedQuantity(c)))
+            .toList();
   }
 
   /** The value of the option label for a column. Only a header gives it a name. */
@@ -219,16 +305,25 @@ final class ClassColumn {
     return header ? column.name() : Integer.toString(column.index() + 1);
   }
 
-  /** Throws INVALID_DATASET if the chosen column has a quantity or texts instead of classes. */
-  static void check(TableColumn column) {
+  /** Throws INVALID_DATASET if the chosen column has neither classes nor a number. */
+  static void check(TableColumn column, @Nullable LabelKind kind) {
     if (isEmpty(column)) {
       throw withoutClasses(column);
     }
-    if (isQuantity(column)) {
+    if (kind == null) {
+      NumberLabelDetection.checkReadable(column);
+    }
+    boolean refused =
+        column.use() == ColumnUse.NUMBER
+            ? kind == LabelKind.CLASSES && column.profile().hasManyTexts()
+            : kind != LabelKind.NUMBER && isQuantity(column);
+    if (refused) {
       throw DatasetErrors.invalidOption(
               "label",
-              quantityOf(column)
-                  + " Choose another column, or add one with a few bands such as low and high.")
+              column.use() == ColumnUse.DATE
+                  ? NumberLabelDetection.DATES.formatted(column.name())
+                  : quantityOf(column)
+                      + " Choose another column, or add one with a few bands such as low and high.")
           .withReason(ReasonCode.NO_CLASSES, column.name(), column.profile().texts().size());
     }
   }
@@ -243,7 +338,7 @@ final class ClassColumn {
         .withReason(ReasonCode.CLASSES_EMPTY, column.name());
   }
 
-  private static boolean isQuantity(TableColumn column) {
+  static boolean isQuantity(TableColumn column) {
     ColumnProfile profile = column.profile();
     long different = profile.texts().size();
     int minRows = column.use() == ColumnUse.CATEGORY ? MIN_ROWS_OF_WORD : MIN_ROWS_OF_NUMBER;
@@ -253,6 +348,10 @@ final class ClassColumn {
 
   private static String quantityOf(TableColumn column) {
     boolean words = column.use() == ColumnUse.CATEGORY;
+    WordCounts texts = column.profile().texts();
+    if (column.profile().hasManyTexts() && texts.size() < texts.limit()) {
+      return "Column %s has long texts, not classes.".formatted(column.name());
+    }
     return "Column %s has %s%d different %s, which are %s, not classes."
         .formatted(
             column.name(),

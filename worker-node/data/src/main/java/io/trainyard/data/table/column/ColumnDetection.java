@@ -2,6 +2,7 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -159,14 +160,27 @@ public final class ColumnDetection {
         columns.add(rules.understand(i, layout.names().get(i), profile, askedUses.get(i)));
       }
     }
-    int classes = classColumn(columns).index();
+    TableColumn label = label(classColumn(columns), rules);
     List<TableColumn> judged =
         columns.stream()
-            .map(column -> column.index() == classes ? column.asClass() : judge(column))
+            .map(column -> column.index() == label.index() ? label : judge(column))
             .toList();
     List<TableColumn> used = withinTextLimit(withOnlyText(judged), columns);
     TextDetection.checkCount(used);
     return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
+  }
+
+  /** Words are gaps in a label that is to be a number, however many they are. */
+  private TableColumn label(TableColumn column, ColumnTypeDetection rules) {
+    ColumnProfile profile = column.profile();
+    boolean mixed =
+        options.predict() == LabelKind.NUMBER
+            && column.use() == ColumnUse.CATEGORY
+            && profile.numbers().count() > 0
+            && !profile.hasMixedUnits();
+    return NumberLabelDetection.asLabel(
+        mixed ? rules.understand(column.index(), column.name(), profile, ColumnUse.NUMBER) : column,
+        options.predict());
   }
 
   /** Texts past the limit are judged like other words, unless the user asked for them. */
@@ -241,7 +255,7 @@ public final class ColumnDetection {
   private TableColumn classColumn(List<TableColumn> columns) {
     for (TableColumn column : columns) {
       if (askedUses.get(column.index()) == ColumnUse.CLASS) {
-        ClassColumn.check(column);
+        ClassColumn.check(column, options.predict());
         return column;
       }
     }
@@ -256,10 +270,10 @@ public final class ColumnDetection {
             .filter(column -> column.isInput() && !column.text())
             .toList();
     return classesOfTexts(columns, informative)
-        .orElseGet(() -> ClassColumn.find(free, informative, layout.header()));
+        .orElseGet(() -> ClassColumn.find(free, informative, layout.header(), options.predict()));
   }
 
-  /** Beside a column of texts, a single other column has the classes, however many they are. */
+  /** Beside a column of texts, a single other column is the label: any classes, or a number. */
   private Optional<TableColumn> classesOfTexts(
       List<TableColumn> columns, List<TableColumn> informative) {
     List<TableColumn> texts =
@@ -275,7 +289,8 @@ public final class ColumnDetection {
     return !named
             && !texts.isEmpty()
             && others.size() == 1
-            && ClassColumn.mayHaveClasses(others.get(0))
+            && (ClassColumn.mayHaveClasses(others.get(0))
+                || NumberLabelDetection.isNumber(others.get(0)))
         ? Optional.of(others.get(0))
         : Optional.empty();
   }
@@ -298,8 +313,12 @@ public final class ColumnDetection {
     return reason == null ? column : column.leftOut(reason);
   }
 
-  /** Finds a column by its name or else by its number, counted from 1. */
   private int find(String option, String asked) {
+    return find(layout, option, asked);
+  }
+
+  /** Finds the column that an option gives by its name or else by its number, counted from 1. */
+  public static int find(TableLayout layout, String option, String asked) {
     String name = asked.strip();
     List<String> names = layout.names();
     for (int i = 0; i < names.size(); i++) {

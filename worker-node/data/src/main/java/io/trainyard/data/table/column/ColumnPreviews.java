@@ -17,8 +17,8 @@ public final class ColumnPreviews {
     ColumnProfile profile = column.profile();
     NumericColumnFormat syntax = column.syntax();
     boolean measured = syntax != null && syntax != NumericColumnFormat.YES_NO;
-    boolean classes = column.use() == ColumnUse.CLASS;
-    NumberProfile range = measured && !classes ? column.range() : null;
+
+    NumberProfile range = measured ? column.range() : null;
     return new ColumnPreview(
         column.name(),
         column.use(),

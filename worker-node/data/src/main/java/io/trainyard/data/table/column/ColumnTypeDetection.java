@@ -51,7 +51,8 @@ final class ColumnTypeDetection {
     }
     TableColumn column = new TableColumn(index, name, use, syntax, null, List.of(), profile);
     return asked == null && use == ColumnUse.NUMBER
-        ? new TableColumn(index, name, use, syntax, null, column.range().gapNumbers(), profile)
+        ? new TableColumn(
+            index, name, use, syntax, null, column.range().gapAndWildNumbers(), profile)
         : column;
   }
 

@@ -33,13 +33,27 @@ public final class ColumnWarnings {
    */
   public static List<String> of(TableColumn column, boolean decimalsClear) {
     ColumnWarnings warnings = new ColumnWarnings(column);
-    if (column.use() == ColumnUse.CLASS || column.use() == ColumnUse.CATEGORY) {
+    if (column.syntax() == null) {
       warnings.addSpellings();
-    } else if (column.isInput()) {
+    } else if (column.use() != ColumnUse.LEFT_OUT) {
       warnings.addMeaning(decimalsClear);
       warnings.addGaps();
     }
     return warnings.sentences;
+  }
+
+  /** Names the other reading of a label that was detected, if there is a likely one. */
+  public static List<String> ofLabel(
+      List<TableColumn> columns, TableColumn label, boolean guessed) {
+    if (!label.isNumberLabel() && NumberLabelDetection.mayBeQuantity(label)) {
+      return List.of(ImportNote.NUMBERS_AS_CLASSES.sentence(label.name()));
+    }
+    return columns.stream()
+        .filter(column -> guessed && !ClassColumn.hasClassName(label))
+        .filter(NumberLabelDetection::isNamedQuantity)
+        .limit(1)
+        .map(other -> ImportNote.LABEL_GUESSED.sentence(label.name(), other.name()))
+        .toList();
   }
 
   /** Says what a number or date was taken for, if its column leaves that open. */

@@ -1,5 +1,6 @@
 package io.trainyard.data.table.column;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,17 @@ final class NumberProfile {
   /** How far, in ranges of the other numbers, a gap number lies away from them. */
   private static final int FAR = 3;
 
+  /**
+   * From so many ranges of the others on, a float cannot hold both the number and their
+   * differences.
+   */
+  private static final double WILD = 1e6;
+
+  /** At most one cell in so many is wild. */
+  private static final int RARE = 10;
+
+  private final Extreme top = new Extreme();
+  private final Extreme bottom = new Extreme();
   private final Map<Double, Long> gapNumbers = new TreeMap<>();
   private double lowest = Double.POSITIVE_INFINITY;
   private double highest = Double.NEGATIVE_INFINITY;
@@ -46,6 +58,8 @@ final class NumberProfile {
     } else {
       lowest = Math.min(lowest, value);
       highest = Math.max(highest, value);
+      top.add(value, cells);
+      bottom.add(-value, cells);
     }
   }
 
@@ -63,7 +77,48 @@ final class NumberProfile {
         : List.of();
   }
 
+  /**
+   * The gap numbers, and an extreme such as 1e39 that would make all other inputs look the same.
+   */
+  List<Double> gapAndWildNumbers() {
+    List<Double> numbers = new ArrayList<>(gapNumbers());
+    double others = top.next + bottom.next;
+    if (bottom.isWild(others, count)) {
+      numbers.add(lowest);
+    }
+    if (top.isWild(others, count)) {
+      numbers.add(highest);
+    }
+    return numbers;
+  }
+
+  /** The highest of some numbers, and the next one below it. */
+  private static final class Extreme {
+    private double value = Double.NEGATIVE_INFINITY;
+    private double next = Double.NEGATIVE_INFINITY;
+    private long cells;
+
+    void add(double number, long count) {
+      if (number > value) {
+        next = value;
+        value = number;
+        cells = count;
+      } else if (number == value) {
+        cells += count;
+      } else {
+        next = Math.max(next, number);
+      }
+    }
+
+    boolean isWild(double rangeOfOthers, long allCells) {
+      return rangeOfOthers > 0 && value - next > WILD * rangeOfOthers && cells * RARE <= allCells;
+    }
+  }
+
   long countOf(double gapNumber) {
+    if (gapNumber == lowest || gapNumber == highest) {
+      return gapNumber == lowest ? bottom.cells : top.cells;
+    }
     return gapNumbers.getOrDefault(gapNumber, 0L);
   }
 

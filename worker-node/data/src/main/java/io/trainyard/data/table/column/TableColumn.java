@@ -45,7 +45,7 @@ public record TableColumn(
     return use != ColumnUse.CLASS && use != ColumnUse.LEFT_OUT;
   }
 
-  TableColumn leftOut(@Nullable String why) {
+  public TableColumn leftOut(@Nullable String why) {
     return new TableColumn(index, name, ColumnUse.LEFT_OUT, syntax, why, gapNumbers, profile);
   }
 
@@ -79,7 +79,17 @@ public record TableColumn(
   }
 
   TableColumn asClass() {
-    return new TableColumn(index, name, ColumnUse.CLASS, syntax, null, List.of(), profile);
+    return new TableColumn(index, name, ColumnUse.CLASS, null, null, List.of(), profile);
+  }
+
+  TableColumn asNumberLabel() {
+    return new TableColumn(
+        index, name, ColumnUse.CLASS, syntax, null, range().gapNumbers(), profile);
+  }
+
+  /** Whether the column is the label, and that is a number. */
+  public boolean isNumberLabel() {
+    return use == ColumnUse.CLASS && syntax != null;
   }
 
   /** The values of a column of words or classes. */

@@ -72,7 +72,7 @@ final class UninformativeColumns {
 
   private static @Nullable String reasonForWords(ColumnProfile profile) {
     if (profile.hasManyTexts()) {
-      return ImportNote.COLUMN_LONG_TEXTS.sentence(profile.texts().size());
+      return ImportNote.COLUMN_LONG_TEXTS.sentence(profile.texts().limit());
     }
     int texts = profile.texts().size();
     if (texts > FEW_VALUES && 2L * texts > profile.values()) {

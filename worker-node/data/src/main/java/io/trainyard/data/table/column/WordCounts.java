@@ -86,4 +86,9 @@ final class WordCounts {
   long count(int index) {
     return counts[index];
   }
+
+  /** How many different words can be counted. */
+  int limit() {
+    return limit;
+  }
 }

@@ -6,39 +6,65 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ArffFile;
 import io.trainyard.data.table.format.ConversionLimits;
 import io.trainyard.data.table.format.FixedWidthFile;
+import io.trainyard.data.table.format.JsonLinesFile;
+import io.trainyard.data.table.format.ParquetFile;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A text file that was made from a table in another format, or the original file if that is text.
  *
- * @param delimiter the character between the cells, if the conversion chose it
  * @param temporary whether closing deletes the file
  * @param warnings what people should know about the conversion
  */
-record ConvertedFile(
-    Path path, @Nullable Character delimiter, boolean temporary, List<String> warnings)
+record ConvertedFile(Path path, Origin origin, boolean temporary, List<String> warnings)
     implements Closeable {
+  /** What the file was. All but text have commas between their cells after the conversion. */
+  enum Origin {
+    TEXT,
+    /** A spreadsheet or a printed table, which may have titles and may lack a header. */
+    SHEET,
+    ARFF,
+    /** ARFF whose last attribute is nominal. */
+    ARFF_OF_CLASSES,
+    JSON_LINES,
+    PARQUET
+  }
+
+  /** Writes a table to a text file and returns what people should know about it. */
+  interface Conversion {
+    List<String> write(Path text) throws IOException;
+  }
+
   static final ConversionLimits LIMITS =
       new ConversionLimits(
-          TableLimits.MAX_UNPACKED_BYTES, TableLimits.MAX_COLUMNS, TableLimits.MAX_CELL_LENGTH);
+          TableLimits.MAX_UNPACKED_BYTES,
+          TableLimits.MAX_COLUMNS,
+          TableLimits.MAX_CELL_LENGTH,
+          TableLimits.MAX_ROW_LENGTH);
 
   /** Weka's own tables begin with up to 9 KB of comments. */
   private static final int HEAD_BYTES = 1 << 16;
 
+  private static final String BYTE_ORDER_MARK = "^(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)";
+
   /** A line of dashes with blanks between them, below the names of columns with a fixed width. */
   private static final Pattern RULE = Pattern.compile("(?m)^ *-+( +-+)+ *\\r?$");
+
+  /** Binary data follows these letters, unlike in a table whose first column has that name. */
+  private static final Pattern PARQUET = Pattern.compile("PAR1[\\p{Cntrl}&&\\S]");
 
   static ConvertedFile of(DatasetFile file, Path folder) throws IOException {
     byte[] start;
@@ -60,47 +86,80 @@ record ConvertedFile(
     try (InputStream in = Files.newInputStream(file.path())) {
       start = in.readNBytes(HEAD_BYTES);
     }
-    String raw = new String(start, StandardCharsets.ISO_8859_1);
+    if (PARQUET.matcher(new String(start, StandardCharsets.ISO_8859_1)).lookingAt()) {
+      return convert(Origin.PARQUET, folder, text -> convertParquet(file, text));
+    }
+    String raw =
+        new String(start, StandardCharsets.ISO_8859_1)
+            .replace("\0", "")
+            .replaceFirst(BYTE_ORDER_MARK, "");
     if (ArffFile.startsLike(raw)) {
       return convertArff(file, folder);
     }
-    if (RULE.matcher(raw.replace("\0", "")).find()) {
+    if (JsonLinesFile.startsLike(file.name(), raw)) {
+      return convert(Origin.JSON_LINES, folder, text -> convertJsonLines(file, text));
+    }
+    if (RULE.matcher(raw).find()) {
       TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
       int mark = encoding.markBytes();
       String head = new String(start, mark, start.length - mark, encoding.charset());
       String lines =
           start.length < HEAD_BYTES ? head : head.substring(0, head.lastIndexOf('\n') + 1);
       if (FixedWidthFile.startsLike(lines)) {
-        return convertFixedWidth(file, folder, encoding, lines);
+        return convert(
+            Origin.SHEET, folder, text -> convertFixedWidth(file, encoding, lines, text));
       }
     }
-    return new ConvertedFile(file.path(), null, temporary, List.of());
+    return new ConvertedFile(file.path(), Origin.TEXT, temporary, List.of());
   }
 
-  private static ConvertedFile convertFixedWidth(
-      DatasetFile file, Path folder, TextEncoding encoding, String head) throws IOException {
+  static ConvertedFile convert(Origin origin, Path folder, Conversion conversion)
+      throws IOException {
     Path text = Files.createTempFile(folder, "table-", ".txt");
-    try (BufferedReader in = Files.newBufferedReader(file.path(), encoding.charset())) {
-      long unused = in.skip(encoding.markBytes() > 0 ? 1 : 0);
-      FixedWidthFile.convert(file.name(), head, in, LIMITS, text);
-      String doubt = encoding.doubt();
-      return new ConvertedFile(text, ',', true, doubt == null ? List.of() : List.of(doubt));
+    try {
+      return new ConvertedFile(text, origin, true, conversion.write(text));
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(text);
       throw e;
+    }
+  }
+
+  private static List<String> convertFixedWidth(
+      DatasetFile file, TextEncoding encoding, String head, Path text) throws IOException {
+    try (BufferedReader in = open(file, encoding)) {
+      FixedWidthFile.convert(file.name(), head, in, LIMITS, text);
+      return Stream.ofNullable(encoding.doubt()).toList();
     }
   }
 
   private static ConvertedFile convertArff(DatasetFile file, Path folder) throws IOException {
     TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
-    Path text = Files.createTempFile(folder, "table-", ".txt");
-    try (BufferedReader in = Files.newBufferedReader(file.path(), encoding.charset())) {
-      ArffFile.convert(file.name(), in, text);
-      return new ConvertedFile(text, ',', true, List.of());
-    } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(text);
-      throw e;
+    try (BufferedReader in = open(file, encoding)) {
+      ArffFile arff = ArffFile.open(file.name(), in, LIMITS);
+      return convert(
+          arff.endsWithClasses() ? Origin.ARFF_OF_CLASSES : Origin.ARFF,
+          folder,
+          text -> {
+            arff.writeTo(text);
+            return Stream.ofNullable(encoding.doubt()).toList();
+          });
     }
+  }
+
+  private static List<String> convertJsonLines(DatasetFile file, Path text) throws IOException {
+    JsonLinesFile.convert(file.name(), file.path(), LIMITS, text);
+    return List.of();
+  }
+
+  private static List<String> convertParquet(DatasetFile file, Path text) throws IOException {
+    ParquetFile.convert(file.name(), file.path(), LIMITS, text);
+    return List.of();
+  }
+
+  private static BufferedReader open(DatasetFile file, TextEncoding encoding) throws IOException {
+    InputStream in = Files.newInputStream(file.path());
+    in.skipNBytes(encoding.markBytes());
+    return new BufferedReader(new InputStreamReader(in, encoding.charset()));
   }
 
   private static ConvertedFile unpackGzip(DatasetFile file, Path folder) throws IOException {
@@ -112,7 +171,9 @@ record ConvertedFile(
     }
   }
 
-  /** Copies a compressed text to a file of its own, and converts it if it is a table of Weka. */
+  /**
+   * Copies a compressed text to a file of its own, and converts it if it has a format of its own.
+   */
   static ConvertedFile unpack(String name, InputStream in, Path folder) throws IOException {
     Path text = Files.createTempFile(folder, "table-", ".txt");
     try (OutputStream out = Files.newOutputStream(text)) {

@@ -3,6 +3,7 @@ package io.trainyard.data.table.file;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.Wording;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Decides whether the first row of a table has the names of its columns. */
 final class HeaderDetection {
@@ -19,6 +20,9 @@ final class HeaderDetection {
   static boolean isHeader(List<String> first, List<List<String>> others) {
     if (countsUp(first)) {
       return others.isEmpty() || !countsUp(others.get(0));
+    }
+    if (namesYears(first, others)) {
+      return true;
     }
     int votes = 0;
     for (int column = 0; column < first.size(); column++) {
@@ -37,6 +41,22 @@ final class HeaderDetection {
     }
     return numbers.size() >= MIN_COUNTED_CELLS
         && row.stream().noneMatch(cell -> cell.matches(".*\\d.*") && !numbers.contains(cell));
+  }
+
+  /** Whether several years stand above other numbers, beside words that do not occur again. */
+  private static boolean namesYears(List<String> first, List<List<String>> others) {
+    return first.stream().filter(HeaderDetection::isYear).distinct().count() > 1
+        && IntStream.range(0, first.size())
+            .allMatch(
+                column ->
+                    isYear(first.get(column))
+                        ? 2 * others.stream().filter(row -> isYear(row.get(column))).count()
+                            < others.size()
+                        : vote(first.get(column), column, others) >= 0);
+  }
+
+  private static boolean isYear(String cell) {
+    return cell.matches("(19|20)\\d\\d");
   }
 
   /** Positive if the cell looks like a name, negative if it looks like the column's values. */

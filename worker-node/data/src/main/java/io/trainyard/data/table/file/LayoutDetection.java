@@ -56,7 +56,8 @@ public final class LayoutDetection {
     Character known =
         own != null || delimiter == null ? own : Character.valueOf(delimiter.charAt(0));
     Dialect dialect = DialectDetection.detect(text, known);
-    return new LayoutDetection(firstRows(text, dialect)).layout(dialect, header);
+    LayoutDetection detection = new LayoutDetection(firstRows(text, dialect));
+    return text.declaresColumns() ? detection.declared(dialect) : detection.layout(dialect, header);
   }
 
   private static List<List<String>> firstRows(TableText text, Dialect dialect) throws IOException {
@@ -108,6 +109,18 @@ public final class LayoutDetection {
 
   private static long filled(List<String> row) {
     return row.stream().filter(cell -> !cell.isEmpty()).count();
+  }
+
+  private TableLayout declared(Dialect dialect) {
+    List<String> names = rows.get(0);
+    return new TableLayout(
+        dialect,
+        1,
+        0,
+        true,
+        ColumnNames.of(names),
+        columns(column -> names.get(column).isEmpty()),
+        columns(column -> isNumeric(rows.subList(1, rows.size()), column)));
   }
 
   private TableLayout layout(Dialect dialect, HeaderRule rule) {

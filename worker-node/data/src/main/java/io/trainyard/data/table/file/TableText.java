@@ -3,6 +3,7 @@ package io.trainyard.data.table.file;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.file.ConvertedFile.Origin;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,7 @@ public final class TableText implements Closeable {
       try (InputStream in = Files.newInputStream(converted.path())) {
         start = in.readNBytes(HEAD_BYTES);
       }
-      if (converted.delimiter() == null) {
+      if (converted.origin() == Origin.TEXT) {
         OtherFormat.refuse(file.name(), start);
       }
       return new TableText(
@@ -76,12 +77,27 @@ public final class TableText implements Closeable {
 
   /** The character between the cells, if the format fixes it, as that of a workbook does. */
   public @Nullable Character delimiter() {
-    return file.delimiter();
+    return file.origin() == Origin.TEXT ? null : ',';
+  }
+
+  /** Whether the last column is the label by the convention of the format, as in ARFF. */
+  public boolean hasLabelLast() {
+    return file.origin() == Origin.ARFF || hasClassesLast();
+  }
+
+  /** Whether the file declares that its last column has classes, even if they are numbers. */
+  public boolean hasClassesLast() {
+    return file.origin() == Origin.ARFF_OF_CLASSES;
+  }
+
+  /** Whether the format names the columns, so that the first row is the header. */
+  boolean declaresColumns() {
+    return file.origin() != Origin.TEXT && file.origin() != Origin.SHEET;
   }
 
   /** Whether rows end with their last cell that is not empty, as in spreadsheets. */
   boolean omitsEmptyCells() {
-    return file.delimiter() != null;
+    return file.origin() != Origin.TEXT;
   }
 
   Reader reader() throws IOException {

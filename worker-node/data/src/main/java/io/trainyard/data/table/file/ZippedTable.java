@@ -7,13 +7,12 @@ import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.table.format.ConversionLimits;
+import io.trainyard.data.table.file.ConvertedFile.Origin;
 import io.trainyard.data.table.format.ExcelWorkbook;
 import io.trainyard.data.table.format.OpenDocumentSheet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -35,11 +34,17 @@ final class ZippedTable {
     // Names may be in any code page; those that are marked as UTF-8 are still read as such.
     try (ZipFile zip = new ZipFile(file.path().toFile(), StandardCharsets.ISO_8859_1)) {
       refuseDocuments(file.name(), zip);
-      if (zip.getEntry(ExcelWorkbook.PART) != null) {
-        return convertSheet(file.name(), zip, folder, ExcelWorkbook::convert);
+      if (ExcelWorkbook.isIn(zip)) {
+        return ConvertedFile.convert(
+            Origin.SHEET,
+            folder,
+            text -> ExcelWorkbook.convert(file.name(), zip, ConvertedFile.LIMITS, text));
       }
-      if (zip.getEntry("mimetype") != null && zip.getEntry("content.xml") != null) {
-        return convertSheet(file.name(), zip, folder, OpenDocumentSheet::convert);
+      if (OpenDocumentSheet.isIn(zip)) {
+        return ConvertedFile.convert(
+            Origin.SHEET,
+            folder,
+            text -> OpenDocumentSheet.convert(file.name(), zip, ConvertedFile.LIMITS, text));
       }
       ZipEntry table = findTable(file.name(), zip);
       ConvertedFile.checkSize(file.name(), table.getSize());
@@ -49,24 +54,6 @@ final class ZippedTable {
     } catch (ZipException e) {
       throw DatasetErrors.invalidFile(file.name() + " is damaged or cut off.", e)
           .withReason(ReasonCode.FILE_DAMAGED, file.name());
-    }
-  }
-
-  /** Writes a sheet to a text file and returns what people should know about it. */
-  private interface SheetConversion {
-    List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
-        throws IOException;
-  }
-
-  private static ConvertedFile convertSheet(
-      String name, ZipFile zip, Path folder, SheetConversion conversion) throws IOException {
-    Path text = Files.createTempFile(folder, "table-", ".txt");
-    try {
-      return new ConvertedFile(
-          text, ',', true, conversion.convert(name, zip, ConvertedFile.LIMITS, text));
-    } catch (IOException | RuntimeException e) {
-      Files.deleteIfExists(text);
-      throw e;
     }
   }
 
@@ -122,6 +109,9 @@ final class ZippedTable {
   }
 
   private static boolean isTable(ZipEntry entry) {
-    return entry.getName().toLowerCase(Locale.ROOT).matches(".*\\.(csv|tsv|tab|data|arff)");
+    return entry
+        .getName()
+        .toLowerCase(Locale.ROOT)
+        .matches(".*\\.(csv|tsv|tab|data|arff|jsonl|ndjson|parquet)");
   }
 }

@@ -1,13 +1,15 @@
 package io.trainyard.data.table.format;
 
 import io.trainyard.contract.codec.Csv;
-import io.trainyard.data.staging.DatasetErrors;
+import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.Collection;
 
 /** Writes cells as text: commas between cells, texts in quotes. Not thread-safe. */
 final class CommaTextWriter implements Closeable {
@@ -25,7 +27,10 @@ final class CommaTextWriter implements Closeable {
   CommaTextWriter(String name, Path file, ConversionLimits limits) throws IOException {
     this.name = name;
     this.limits = limits;
-    this.out = Files.newBufferedWriter(file);
+    // This writer replaces half an emoji, which escapes can spell, instead of failing.
+    this.out =
+        new BufferedWriter(
+            new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
   }
 
   /**
@@ -38,20 +43,22 @@ final class CommaTextWriter implements Closeable {
     if (text.isBlank()) {
       return;
     }
-    if (index >= limits.maxColumns()) {
-      throw DatasetErrors.invalidFile(
-          String.format(
-              Locale.ROOT,
-              "%s has more than the limit of %,d columns.",
-              name,
-              limits.maxColumns()));
-    }
+    limits.checkColumns(name, index + 1);
     for (; column < index; column++) {
       out.append(',');
     }
     out.append(Csv.quoted(text));
     written += text.length() + 1;
     filledCells++;
+  }
+
+  /** Writes a whole row. */
+  void row(Collection<String> cells) throws IOException {
+    int index = 0;
+    for (String text : cells) {
+      cell(index++, text);
+    }
+    endRow();
   }
 
   void endRow() throws IOException {

@@ -9,7 +9,9 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 
 /** Tells dates from other numbers, because Excel stores them as numbers with a format. */
@@ -20,11 +22,22 @@ final class ExcelFormats {
   private static final LocalDateTime DAY_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
   private static final int DAYS_UNTIL_1904 = 1462;
   private static final double LAST_DAY = 2_958_466;
+  private static final int MAX_SCALE = 400;
+
+  /** Excel counts a 29 February 1900, which did not exist. */
+  private static final int FALSE_LEAP_DAY = 60;
+
+  /** Quoted and escaped text, padding, colours, currencies, and fractions of a second. */
+  private static final Pattern LITERAL =
+      Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+\\])[^\\]]*\\]|(?<=s|s\\])[.,]0+");
+
+  private static final Pattern DIGIT = Pattern.compile("[0#?]|general|standard");
 
   /** How the numbers of a cell format are to be read. */
   private enum Kind {
     NUMBER,
     DATE,
+    DURATION,
     PERCENT
   }
 
@@ -44,7 +57,7 @@ final class ExcelFormats {
   static ExcelFormats read(String name, ZipFile zip, ConversionLimits limits, boolean from1904)
       throws IOException {
     List<Kind> kinds = new ArrayList<>();
-    if (zip.getEntry("xl/styles.xml") == null) {
+    if (SheetXml.find(zip, "xl/styles.xml") == null) {
       return new ExcelFormats(kinds, from1904);
     }
     Map<String, String> codes = new HashMap<>();
@@ -67,22 +80,45 @@ final class ExcelFormats {
     if (id.matches("9|10")) {
       return Kind.PERCENT;
     }
-    return id.matches("1[4-9]|2[0-2]|2[7-9]|3[0-6]|4[5-7]|5[0-8]") ? Kind.DATE : Kind.NUMBER;
+    if (id.equals("46")) {
+      return Kind.DURATION;
+    }
+    return id.matches("1[4-9]|2[0-2]|2[7-9]|3[0-6]|4[57]|5[0-8]") ? Kind.DATE : Kind.NUMBER;
   }
 
-  /** A date format has a letter for a part of the date outside of quotes and brackets. */
+  /** A format with a place for a digit shows a number, whatever letters its unit has. */
   private static Kind ofCode(String code) {
-    String plain = code.replaceAll("\"[^\"]*\"|\\\\.|\\[(?!h|m|s)[^\\]]*\\]", "");
-    if (plain.contains("%")) {
-      return Kind.PERCENT;
+    String plain = LITERAL.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
+    for (String section : plain.split(";", -1)) {
+      if (DIGIT.matcher(section).find()) {
+        return section.contains("%") ? Kind.PERCENT : Kind.NUMBER;
+      }
+      if (section.matches("(?s).*[dmyhs].*")) {
+        return section.contains("[") ? Kind.DURATION : Kind.DATE;
+      }
     }
-    return plain.matches("(?is).*[dmyhs].*") ? Kind.DATE : Kind.NUMBER;
+    return Kind.NUMBER;
+  }
+
+  /** Writes a length of time as hours, minutes and seconds, even if it exceeds a day. */
+  static String duration(long seconds) {
+    return String.format(
+        Locale.ROOT, "%02d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
+  }
+
+  /** An exponent beyond the range of a spreadsheet would fill the memory with zeros. */
+  private static BigDecimal shown(String number) {
+    BigDecimal value = new BigDecimal(number);
+    if (Math.abs((long) value.scale()) > MAX_SCALE) {
+      throw new NumberFormatException(number);
+    }
+    return value.round(SHOWN_DIGITS);
   }
 
   /** Writes a share as people see it, and as it stands in a CSV file of the same sheet. */
   static String percent(String number) {
     try {
-      BigDecimal share = new BigDecimal(number).round(SHOWN_DIGITS).movePointRight(2);
+      BigDecimal share = shown(number).movePointRight(2);
       return share.stripTrailingZeros().toPlainString() + "%";
     } catch (NumberFormatException e) {
       return number;
@@ -98,9 +134,10 @@ final class ExcelFormats {
       if (kind == Kind.PERCENT) {
         return percent(number);
       }
-      return kind == Kind.DATE && value >= 0 && value < LAST_DAY
-          ? date(value)
-          : new BigDecimal(number).round(SHOWN_DIGITS).stripTrailingZeros().toPlainString();
+      if (kind == Kind.NUMBER || !(value >= 0 && value < LAST_DAY)) {
+        return shown(number).stripTrailingZeros().toPlainString();
+      }
+      return kind == Kind.DATE ? date(value) : duration(Math.round(value * 24 * 60 * 60));
     } catch (NumberFormatException e) {
       return number;
     }
@@ -111,7 +148,8 @@ final class ExcelFormats {
     if (days < 1) {
       return LocalTime.ofSecondOfDay(Math.min(seconds, 24 * 60 * 60 - 1)).toString();
     }
-    LocalDateTime time = DAY_ZERO.plusDays(from1904 ? DAYS_UNTIL_1904 : 0).plusSeconds(seconds);
+    int shift = from1904 ? DAYS_UNTIL_1904 : days < FALSE_LEAP_DAY ? 1 : 0;
+    LocalDateTime time = DAY_ZERO.plusDays(shift).plusSeconds(seconds);
     return time.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? time.toLocalDate().toString()
         : time.toString();

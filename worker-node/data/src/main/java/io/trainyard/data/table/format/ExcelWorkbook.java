@@ -1,7 +1,5 @@
 package io.trainyard.data.table.format;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.IOException;
@@ -10,12 +8,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 
 /** A workbook of Excel (.xlsx). Its texts are in memory, its cells are not. */
 public final class ExcelWorkbook {
-  public static final String PART = "xl/workbook.xml";
+  private static final String PART = "xl/workbook.xml";
+  private static final String RELATIONS = "xl/_rels/workbook.xml.rels";
   private static final int MAX_TEXT_CHARACTERS = 100_000_000;
+  private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
   private final String name;
   private final ZipFile zip;
@@ -30,6 +32,10 @@ public final class ExcelWorkbook {
     this.name = name;
     this.zip = zip;
     this.limits = limits;
+  }
+
+  public static boolean isIn(ZipFile zip) {
+    return zip.getEntry(PART) != null || SheetXml.find(zip, RELATIONS) != null;
   }
 
   /**
@@ -49,21 +55,18 @@ public final class ExcelWorkbook {
     ExcelFormats formats = ExcelFormats.read(name, zip, limits, from1904);
     for (Sheet sheet : sheets) {
       if (writeSheet(parts.getOrDefault(sheet.relation(), ""), formats, file)) {
-        return sheets.size() == 1
-            ? List.of()
-            : List.of(
-                ImportNote.ONE_SHEET.sentence(sheets.size(), name, Words.printable(sheet.title())));
+        return SheetNotes.of(name, sheets.size(), sheet.title());
       }
     }
-    throw DatasetErrors.invalidFile(name + " has no sheet with a header and rows.")
-        .withReason(ReasonCode.NO_ROWS, name);
+    throw SheetNotes.noTable(name);
   }
 
   private void readSheets() throws IOException {
     try (SheetXml xml = SheetXml.open(name, zip, PART, limits)) {
       while (xml.next()) {
         if (xml.starts("workbookPr")) {
-          from1904 = xml.attribute("date1904").matches("1|true");
+          // An extension of Excel 2013 has a second element with this name.
+          from1904 |= xml.attribute("date1904").matches("1|true");
         } else if (xml.starts("sheet") && !xml.attribute("state").endsWith("idden")) {
           sheets.add(new Sheet(xml.attribute("name"), xml.attribute("id")));
         }
@@ -73,7 +76,7 @@ public final class ExcelWorkbook {
 
   private Map<String, String> readRelations() throws IOException {
     Map<String, String> parts = new HashMap<>();
-    try (SheetXml xml = SheetXml.open(name, zip, "xl/_rels/workbook.xml.rels", limits)) {
+    try (SheetXml xml = SheetXml.open(name, zip, RELATIONS, limits)) {
       while (xml.next()) {
         if (xml.starts("Relationship")) {
           String target = xml.attribute("Target");
@@ -86,14 +89,14 @@ public final class ExcelWorkbook {
   }
 
   private void readTexts() throws IOException {
-    if (zip.getEntry("xl/sharedStrings.xml") == null) {
+    if (SheetXml.find(zip, "xl/sharedStrings.xml") == null) {
       return;
     }
     long characters = 0;
     try (SheetXml xml = SheetXml.open(name, zip, "xl/sharedStrings.xml", limits)) {
       while (xml.next()) {
         if (xml.starts("si")) {
-          texts.add(xml.text("rPh"));
+          texts.add(unescaped(xml.text()));
           characters += texts.get(texts.size() - 1).length() + 20;
           if (characters > MAX_TEXT_CHARACTERS) {
             throw DatasetErrors.invalidFile(name + " has too much text. Save the table as CSV.");
@@ -137,16 +140,28 @@ public final class ExcelWorkbook {
     String value = "";
     while (xml.next() && !xml.ends("c")) {
       if (xml.starts("v") || xml.starts("is")) {
-        value = xml.text("rPh");
+        value = xml.text();
       }
+    }
+    if (value.isBlank()) {
+      return "";
     }
     return switch (type) {
       case "s" -> sharedText(value);
-      case "b" -> value.equals("1") ? "TRUE" : "FALSE";
+      case "b" -> value.matches("1|true") ? "TRUE" : "FALSE";
       case "e" -> "";
-      case "", "n" -> value.isEmpty() ? "" : formats.text(value, format);
-      default -> value;
+      case "", "n" -> formats.text(value.strip(), format);
+      default -> unescaped(value);
     };
+  }
+
+  /** Excel writes control characters, such as a carriage return, as _x000D_. */
+  private static String unescaped(String text) {
+    return ESCAPE
+        .matcher(text)
+        .replaceAll(
+            code ->
+                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
   }
 
   private String sharedText(String index) {

@@ -1,12 +1,14 @@
 package io.trainyard.data.table.format;
 
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.data.staging.DatasetErrors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipFile;
 
 /** A spreadsheet of LibreOffice (.ods). */
@@ -15,22 +17,40 @@ public final class OpenDocumentSheet {
 
   private OpenDocumentSheet() {}
 
+  /** Some programs leave out the entry mimetype. */
+  public static boolean isIn(ZipFile zip) {
+    return zip.getEntry(PART) != null
+        && (zip.getEntry("mimetype") != null || zip.getEntry("META-INF/manifest.xml") != null);
+  }
+
   /**
-   * Writes the first sheet that has a table as text.
+   * Writes the first visible sheet that has a table as text.
    *
    * @return what people should know, one sentence each
    */
   public static List<String> convert(String name, ZipFile zip, ConversionLimits limits, Path file)
       throws IOException {
+    Set<String> hiddenStyles = new HashSet<>();
+    String style = "";
+    String chosen = null;
+    int sheets = 0;
     try (SheetXml xml = SheetXml.open(name, zip, PART, limits)) {
       while (xml.next()) {
-        if (xml.starts("table") && writeSheet(name, xml, limits, file)) {
-          return List.of();
+        if (xml.starts("style")) {
+          style = xml.attribute("name");
+        } else if (xml.starts("table-properties") && xml.has("display", "false")) {
+          hiddenStyles.add(style);
+        } else if (xml.starts("table") && !hiddenStyles.contains(xml.attribute("style-name"))) {
+          sheets++;
+          String title = xml.attribute("name");
+          chosen = chosen == null && writeSheet(name, xml, limits, file) ? title : chosen;
         }
       }
     }
-    throw DatasetErrors.invalidFile(name + " has no sheet with a header and rows.")
-        .withReason(ReasonCode.NO_ROWS, name);
+    if (chosen == null) {
+      throw SheetNotes.noTable(name);
+    }
+    return SheetNotes.of(name, sheets, chosen);
   }
 
   private static boolean writeSheet(String name, SheetXml xml, ConversionLimits limits, Path file)
@@ -44,6 +64,7 @@ public final class OpenDocumentSheet {
           int end = column + repetitions(xml.attribute("number-columns-repeated"));
           String text = readCell(xml);
           for (; !text.isEmpty() && column < end; column++) {
+            limits.checkColumns(name, column + 1);
             row.put(column, text);
           }
           column = end;
@@ -75,16 +96,28 @@ public final class OpenDocumentSheet {
   }
 
   private static String readCell(SheetXml xml) {
-    String type = xml.attribute("value-type");
+    // LibreOffice marks an error in a namespace of its own, beside a type such as float.
+    boolean error = xml.has("value-type", "error");
     String value =
-        switch (type) {
+        switch (xml.attribute("value-type")) {
           case "float", "currency" -> xml.attribute("value");
           case "percentage" -> ExcelFormats.percent(xml.attribute("value"));
           case "date" -> xml.attribute("date-value");
+          case "time" -> time(xml.attribute("time-value"));
           case "boolean" -> xml.attribute("boolean-value");
-          default -> "";
+          default -> xml.attribute("string-value");
         };
-    String shown = xml.text("annotation");
-    return value.isEmpty() ? shown : value;
+    String shown = xml.text();
+    return error ? "" : value.isEmpty() ? shown : value;
+  }
+
+  /** Returns an empty text for a negative or unusual time, so that the shown one is used. */
+  private static String time(String value) {
+    try {
+      Duration time = Duration.parse(value);
+      return time.isNegative() ? "" : ExcelFormats.duration(time.toSeconds());
+    } catch (DateTimeParseException e) {
+      return "";
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.xml.stream.XMLInputFactory;
@@ -46,7 +47,7 @@ final class SheetXml implements Closeable {
    */
   static SheetXml open(String name, ZipFile zip, String part, ConversionLimits limits)
       throws IOException {
-    ZipEntry entry = zip.getEntry(part);
+    ZipEntry entry = find(zip, part);
     if (entry == null) {
       throw damaged(name, null);
     }
@@ -60,6 +61,20 @@ final class SheetXml implements Closeable {
       in.close();
       throw damaged(name, e);
     }
+  }
+
+  /** Some programs write other letter case, backslashes, or a workbook without the folder xl. */
+  static @Nullable ZipEntry find(ZipFile zip, String part) {
+    String wanted = plain(part);
+    return zip.stream()
+        .filter(entry -> plain(entry.getName()).equals(wanted))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static String plain(String part) {
+    String path = part.replace('\\', '/').toLowerCase(Locale.ROOT);
+    return path.startsWith("xl/") ? path.substring("xl/".length()) : path;
   }
 
   private static RuntimeException damaged(String name, @Nullable Throwable cause) {
@@ -101,36 +116,19 @@ final class SheetXml implements Closeable {
     return "";
   }
 
-  /**
-   * Returns the text of the element that starts here, and moves to its end.
-   *
-   * @param leftOut element whose text does not belong to it
-   */
-  String text(String leftOut) {
+  /** Whether an attribute with this name, in any namespace, has this value. */
+  boolean has(String attribute, String value) {
+    return IntStream.range(0, reader.getAttributeCount())
+        .anyMatch(
+            i ->
+                reader.getAttributeLocalName(i).equals(attribute)
+                    && reader.getAttributeValue(i).equals(value));
+  }
+
+  /** Returns the text of the cell or the part of it that starts here, and moves to its end. */
+  String text() {
     try {
-      StringBuilder text = new StringBuilder();
-      int hidden = 0;
-      for (int depth = 1; depth > 0; ) {
-        int event = reader.next();
-        if (event == XMLStreamConstants.START_ELEMENT) {
-          depth++;
-          hidden += reader.getLocalName().equals(leftOut) ? 1 : 0;
-        } else if (event == XMLStreamConstants.END_ELEMENT) {
-          depth--;
-          hidden -= reader.getLocalName().equals(leftOut) ? 1 : 0;
-        } else if (reader.hasText() && hidden == 0 && event != XMLStreamConstants.COMMENT) {
-          text.append(reader.getText());
-          if (text.length() > limits.maxCellLength()) {
-            throw DatasetErrors.invalidFile(
-                String.format(
-                    Locale.ROOT,
-                    "%s has a cell above the limit of %,d characters.",
-                    name,
-                    limits.maxCellLength()));
-          }
-        }
-      }
-      return text.toString();
+      return CellXml.read(reader, name, limits);
     } catch (XMLStreamException e) {
       throw damaged(name, e);
     }

@@ -1,11 +1,14 @@
 package io.trainyard.engine.model.architecture;
 
 import java.util.List;
+import java.util.function.DoubleFunction;
+import org.deeplearning4j.nn.conf.InputPreProcessor;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
 import org.deeplearning4j.nn.conf.layers.DenseLayer;
 import org.deeplearning4j.nn.conf.layers.Layer;
 import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.learning.config.IUpdater;
 import org.nd4j.linalg.learning.regularization.Regularization;
 
 /** Adds layers to a network, with the chosen dropout and weight decay. */
@@ -13,19 +16,35 @@ public final class HiddenLayers {
   private final NeuralNetConfiguration.ListBuilder layers;
   private final double dropout;
   private final List<Regularization> regularization;
+  private final DoubleFunction<IUpdater> updaters;
   private boolean afterUnits;
 
+  /**
+   * @param updaters gives the optimizer for a multiple of the learning rate
+   */
   public HiddenLayers(
       NeuralNetConfiguration.ListBuilder layers,
       double dropout,
-      List<Regularization> regularization) {
+      List<Regularization> regularization,
+      DoubleFunction<IUpdater> updaters) {
     this.layers = layers;
     this.dropout = dropout;
     this.regularization = regularization;
+    this.updaters = updaters;
   }
 
   public void add(Layer layer) {
     layers.layer(layer);
+  }
+
+  /** Adds a layer whose input DL4J has to reshape first. */
+  void add(InputPreProcessor reshaping, Layer layer) {
+    layers.inputPreProcessor(layers.getLayerwise().size(), reshaping).layer(layer);
+  }
+
+  /** Lets the weights and the biases of a layer learn at multiples of the learning rate. */
+  <B extends BaseLayer.Builder<B>> B atRates(B layer, double ofWeights, double ofBiases) {
+    return layer.updater(updaters.apply(ofWeights)).biasUpdater(updaters.apply(ofBiases));
   }
 
   /** Adds the weight decay. DL4J would add AdamW's twice if the whole network had it. */
@@ -38,7 +57,7 @@ public final class HiddenLayers {
    * Adds the weight decay, and switches off units of the layer with units before this one. DL4J
    * drops inputs of a layer, and takes the share that it keeps.
    */
-  public <B extends BaseLayer.Builder<B>> B withUnits(B layer) {
+  <B extends BaseLayer.Builder<B>> B withUnits(B layer) {
     boolean drops = afterUnits && dropout > 0;
     afterUnits = true;
     return drops ? decaying(layer).dropOut(1 - dropout) : decaying(layer);

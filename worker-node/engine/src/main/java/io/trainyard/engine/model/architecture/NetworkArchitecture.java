@@ -5,14 +5,20 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import java.util.Optional;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.nd4j.linalg.learning.config.Adam;
 
 /** The layers between input and output. Each model type has a record, with the layers' sizes. */
 public interface NetworkArchitecture {
   static NetworkArchitecture of(ModelType model, Hyperparameters chosen) {
     return switch (model) {
-      case MLP -> new MlpArchitecture(chosen.get(UNITS, model));
+      case MLP ->
+          TabularRecipe.isUsedBy(chosen)
+              ? new TabularArchitecture(chosen.get(UNITS, model))
+              : new MlpArchitecture(chosen.get(UNITS, model));
       case CNN -> new CnnArchitecture(chosen.get(FILTERS, model), chosen.get(UNITS, model));
       case LSTM -> new LstmArchitecture(chosen.get(UNITS, model));
     };
@@ -34,6 +40,16 @@ public interface NetworkArchitecture {
   }
 
   void addTo(HiddenLayers layers, ItemShape item);
+
+  /** Completes the target's layer, which follows the others. */
+  default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
+    return layers.withUnits(ofTarget);
+  }
+
+  /** The share of its mean square that Adam keeps in each step. */
+  default double adamBeta2() {
+    return Adam.DEFAULT_ADAM_BETA2_VAR_DECAY;
+  }
 
   /**
    * For how many iterations several workers learn before they average their parameters. Balances

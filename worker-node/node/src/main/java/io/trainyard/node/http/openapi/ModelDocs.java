@@ -41,6 +41,18 @@ final class ModelDocs {
               + " the item size.",
           PictureUse.Fit.values());
 
+  private static final String OFF = "{\"type\":\"boolean\",\"default\":false}";
+
+  private static final RouteDoc.Parameter STRICT =
+      new RouteDoc.Parameter(
+          "strict", "Whether to refuse a row with a cell that is missing or cannot be read.", OFF);
+
+  private static final RouteDoc.Parameter REMARKS =
+      new RouteDoc.Parameter(
+          "remarks",
+          "Whether an answer in CSV ends with the columns `unfamiliar` and `notes`.",
+          OFF);
+
   private ModelDocs() {}
 
   static RouteDoc of(Route route) {
@@ -77,7 +89,7 @@ final class ModelDocs {
                       "withEncoder",
                       "Whether to add the encoder, if the model has one. Such a file is created while it is"
                           + " sent, and its hash is not the model's id.",
-                      "{\"type\":\"boolean\",\"default\":false}"))
+                      OFF))
               .withErrors(MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE);
       case MODEL_LABEL ->
           RouteDoc.of(
@@ -93,6 +105,14 @@ final class ModelDocs {
                   "Remove a label",
                   "Removes the label from this model. Has no effect if the model does not have the"
                       + " label."
+                      + MODEL_REFERENCE)
+              .withErrors(MODEL_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN);
+      case MODEL_THRESHOLD ->
+          RouteDoc.of(
+                  MODELS,
+                  "Store a threshold",
+                  "Lets a model of two classes answer the second one if that has at least this"
+                      + " probability, in predictions and as ONNX. 0.5 removes the threshold."
                       + MODEL_REFERENCE)
               .withErrors(MODEL_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN);
       case MODEL_ONNX ->
@@ -145,19 +165,21 @@ final class ModelDocs {
   private static RouteDoc predictions() {
     return RouteDoc.of(
             MODELS,
-            "Classify several items",
-            "Classifies many items with one request: `rows`, `items` or `pictures` (base64) as"
+            "Predict for several items",
+            "Predicts for many items with one request: `rows`, `items` or `pictures` (base64) as"
                 + " JSON, a table file as the body, or pictures or a table as multipart/form-data."
                 + " An invalid item has its own `error`. `notes` say what was missing or unknown in"
-                + " a table. With `Accept: text/csv`, the answer has the original columns and two"
-                + " more, `prediction` and `probability`, and the header `"
+                + " a table. With `Accept: text/csv`, the answer has the original columns, then"
+                + " `prediction` and `probability` or, for a number, `low` and `high`. The header `"
                 + PredictionList.HEADER
                 + "` has everything else as JSON. JSON answers have at most 100,000 predictions."
                 + MODEL_REFERENCE)
         .withQuery(
             RouteDocs.intParameter("top", "Number of classes to return for each item.", 3, 1, 1000),
             INVERT,
-            FIT)
+            FIT,
+            STRICT,
+            REMARKS)
         .withErrors(
             MODEL_NOT_FOUND,
             DATASET_NOT_FOUND,
@@ -171,8 +193,8 @@ final class ModelDocs {
   private static RouteDoc predict() {
     return RouteDoc.of(
             MODELS,
-            "Classify an item",
-            "Classifies one item, given as JSON or as a picture. For a model of a table, `row` has"
+            "Predict for an item",
+            "Predicts the class or number of one item, given as JSON or as a picture. For a model of a table, `row` has"
                 + " the cells by column name, or `item` one value for each column that the model"
                 + " learned from; a missing value is filled as in the training. For a model of"
                 + " pictures, `item` contains the numbers from 0 to 255 row by row, as one list or"
@@ -181,7 +203,7 @@ final class ModelDocs {
                 + " node makes one prediction at a time; if too many requests wait, it answers"
                 + " BUSY."
                 + MODEL_REFERENCE)
-        .withQuery(INVERT, FIT)
+        .withQuery(INVERT, FIT, STRICT)
         .withErrors(
             MODEL_NOT_FOUND,
             DATASET_NOT_FOUND,

@@ -71,7 +71,7 @@ public final class OpenApiDocument {
     info.putObject("license").put("name", "Apache License 2.0").put("identifier", "Apache-2.0");
     info.put(
         "description",
-        "Distributed training of deep-learning classifiers that can be watched and steered while"
+        "Distributed training of deep-learning models that can be watched and steered while"
             + " they train. Errors are RFC 9457 problems with a stable `code`. Add `?pretty` to any"
             + " route that answers with JSON to get indented JSON. HEAD works on each route with"
             + " GET.");
@@ -210,7 +210,7 @@ public final class OpenApiDocument {
       case LOG_STREAM -> Optional.of("text/event-stream");
       case ENCODER_FILE -> Optional.of(EncoderDocs.FILE_TYPE);
       case METRICS -> Optional.of("text/plain");
-      case DOCS -> Optional.of("text/html");
+      case DOCS, RUN_REPORT -> Optional.of("text/html");
       case OPENAPI -> Optional.of("application/yaml");
       case MODEL_CONTENT, MODEL_ONNX, EXPORT -> Optional.of("application/zip");
       default -> Optional.empty();

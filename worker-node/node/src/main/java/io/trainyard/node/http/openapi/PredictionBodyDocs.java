@@ -11,7 +11,7 @@ final class PredictionBodyDocs {
 
   /** Adds the media types of files to the content of a route's request body. */
   static void addFiles(Route route, ObjectNode content) {
-    if (route == Route.MODEL_PREDICT) {
+    if (route == Route.MODEL_PREDICT || route == Route.MODEL_SIMILAR) {
       new TreeSet<>(SingleItemPredictRoutes.PICTURE_TYPES).forEach(type -> addFile(content, type));
     } else if (route == Route.MODEL_PREDICTIONS) {
       addFile(content, "text/csv");

@@ -106,11 +106,15 @@ public final class RouteDocs {
           MODEL_REMOVE,
           MODEL_LABEL,
           MODEL_UNLABEL,
+          MODEL_THRESHOLD,
           MODEL_INPUTS,
           MODEL_TEST_ITEMS,
           MODEL_PREDICT,
           MODEL_PREDICTIONS ->
           ModelDocs.of(route);
+      case RUN_REPORT -> AssessmentDocs.report();
+      case MODEL_SIMILAR -> AssessmentDocs.similar();
+      case MODEL_ASSESSMENT -> AssessmentDocs.assessment();
       case ENCODERS, ENCODER, ENCODER_FETCH, ENCODER_CANCEL, ENCODER_FILE, ENCODER_FILE_STORE ->
           EncoderDocs.of(route);
       case EXPORT, IMPORT -> TransferDocs.of(route);
@@ -210,7 +214,7 @@ public final class RouteDocs {
                       "sort",
                       "`newest` (the default) and `oldest` sort by submission, `changed` by the"
                           + " latest change of state, `name` by name, `priority` by the order in"
-                          + " the queue, and `accuracy` by test accuracy, best first.",
+                          + " the queue, and `accuracy` by test score, best first.",
                       RunQuery.Sort.values()),
                   textParameter(
                       "trials",

@@ -16,13 +16,13 @@ final class UploadBodyDocs {
   static {
     FILES.put(
         "table",
-        "A table with one column of classes: CSV, also compressed with gzip or zip, XLSX, ODS or"
+        "A table with a column to predict: CSV, also compressed with gzip or zip, XLSX, ODS, Parquet, JSON Lines or"
             + " ARFF.");
     FILES.put("testTable", "A table with the same columns, used as the test set.");
     FILES.put(
         "pictures",
         "A zip file of pictures: in one folder for each class, or with a table or file names that"
-            + " give the classes. Or a zip file of .txt files, in one folder for each class.");
+            + " give the classes or numbers. Or a zip file of .txt files, in one folder for each class.");
     FILES.put(
         "testPictures",
         "A zip file of the same structure, used as the test set; otherwise folders named `test` in"
@@ -33,8 +33,13 @@ final class UploadBodyDocs {
     FILES.put("testLabels", "An IDX file, compressed with gzip or not.");
     FIELDS.put(
         "label",
-        "For a table: the column with the classes, by name or by number from 1."
-            + " For pictures: the level of the folders that are the classes, from 1.");
+        "For a table: the column to predict, by name or by number from 1."
+            + " For pictures: the level of the folders that are the classes, from 1, or a"
+            + " column of the table beside them.");
+    FIELDS.put("predict", "Whether the label is `classes` or a `number`.");
+    FIELDS.put(
+        "mergeClasses",
+        "`true` makes one class of names that differ only in letter case or a final period.");
     FIELDS.put(
         "header",
         "For a table: whether its first line contains the column names, `true` or `false`.");
@@ -68,6 +73,12 @@ final class UploadBodyDocs {
     FIELDS.put(
         "testShare",
         "The share of items, such as `0.1`, that becomes the test set if none is uploaded.");
+    FIELDS.put(
+        "group",
+        "For a table: the column whose equal cells keep rows in one split, by name or by number from 1, or `none`. Repeated ids are detected.");
+    FIELDS.put(
+        "split",
+        "`random` draws each item alone, also equal ones. `time` tests on the latest rows of a table.");
     FIELDS.put("seed", "The seed for the choice of test items.");
   }
 

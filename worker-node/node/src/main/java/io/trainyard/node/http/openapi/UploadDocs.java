@@ -76,7 +76,16 @@ final class UploadDocs {
                   DATASETS,
                   "Show some items of a dataset",
                   "Returns some training items: pictures as PNG in base64, table rows as their"
-                      + " values.")
+                      + " values. With `item`, it returns the items at these positions, with the names of their files or with their lines and original cells.")
+              .withQuery(
+                  new RouteDoc.Parameter(
+                      "split",
+                      "The split of the items; by default `training`.",
+                      "{\"type\":\"string\",\"enum\":[\"training\",\"validation\",\"test\"]}"),
+                  new RouteDoc.Parameter(
+                      "item",
+                      "The position of an item in its split, from 0. Repeat it for up to 100 items.",
+                      "{\"type\":\"array\",\"items\":{\"type\":\"integer\",\"minimum\":0}}"))
               .withErrors(DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE);
       case DATASET_DEFAULTS ->
           RouteDoc.of(

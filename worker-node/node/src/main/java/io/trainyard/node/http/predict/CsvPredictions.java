@@ -3,31 +3,49 @@ package io.trainyard.node.http.predict;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.Remarks;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * Writes items with their original columns, the predicted class and its probability as CSV in
- * UTF-8. Both are empty for an item that could not be classified. Not thread-safe.
+ * Writes items with their original columns, the predicted class and its probability, or the
+ * predicted number and its range, as CSV in UTF-8. These are empty for an item that could not be
+ * classified. Not thread-safe.
  */
 final class CsvPredictions implements PredictionReceiver {
   private final OutputStream out;
+  private final boolean remarks;
   private int columns;
+  private List<String> answers = List.of();
 
-  CsvPredictions(OutputStream out) {
+  /**
+   * Creates the writer.
+   *
+   * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
+   *     columns for the answer
+   */
+  CsvPredictions(OutputStream out, boolean remarks) {
     this.out = out;
+    this.remarks = remarks;
   }
 
   @Override
-  public void begin(List<String> names) throws IOException {
+  public void begin(List<String> names, boolean number) throws IOException {
     columns = names.size();
     List<String> header = new ArrayList<>(names);
-    header.add(unused("prediction", header));
-    header.add(unused("probability", header));
+    answers = number ? PredictedNumber.COLUMNS : List.of("prediction", "probability");
+    answers.forEach(name -> header.add(unused(name, header)));
+    if (remarks) {
+      header.add(unused(Remarks.UNFAMILIAR, header));
+      header.add(unused(Remarks.NOTES, header));
+    }
     writeLine(header);
   }
 
@@ -46,17 +64,25 @@ final class CsvPredictions implements PredictionReceiver {
     while (line.size() < columns) {
       line.add("");
     }
-    if (prediction.classes().isEmpty()) {
-      line.addAll(List.of("", ""));
+    if (prediction.number() != null) {
+      line.addAll(prediction.number().cells());
+    } else if (prediction.classes().isEmpty()) {
+      line.addAll(Collections.nCopies(answers.size(), ""));
     } else {
       ClassProbability best = prediction.classes().get(0);
       line.add(best.label());
       line.add(best.shortText());
     }
+    if (remarks) {
+      line.add(Remarks.cell(prediction.unfamiliar()));
+      line.add(
+          Objects.requireNonNullElseGet(
+              prediction.error(), () -> String.join(" ", prediction.remarks())));
+    }
     writeLine(line);
   }
 
   private void writeLine(List<String> cells) throws IOException {
-    out.write(Csv.line(cells).getBytes(StandardCharsets.UTF_8));
+    out.write(Csv.lineWithoutFormulas(cells).getBytes(StandardCharsets.UTF_8));
   }
 }

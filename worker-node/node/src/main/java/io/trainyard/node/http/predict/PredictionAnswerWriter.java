@@ -48,7 +48,7 @@ record PredictionAnswerWriter(
         new BufferedOutputStream(
             new DiskCheckedOutputStream(Files.newOutputStream(file), spaceCheck))) {
       if (query.csv()) {
-        PredictionList summary = classify(items, 1, new CsvPredictions(out));
+        PredictionList summary = classify(items, 1, new CsvPredictions(out, query.remarks()));
         return new AnswerFile(
             file, "text/csv; charset=utf-8", Map.of(PredictionList.HEADER, AsciiJson.of(summary)));
       }
@@ -61,15 +61,16 @@ record PredictionAnswerWriter(
 
   private PredictionList classify(Items items, int top, PredictionReceiver receiver)
       throws IOException {
-    return predictor.predictAll(query.model(), items, top, whileConnected(receiver));
+    return (query.strict() ? predictor.strict() : predictor)
+        .predictAll(query.model(), items, top, whileConnected(receiver));
   }
 
   /** Stops the work when the client has disconnected. */
   private PredictionReceiver whileConnected(PredictionReceiver receiver) {
     return new PredictionReceiver() {
       @Override
-      public void begin(List<String> columns) throws IOException {
-        receiver.begin(columns);
+      public void begin(List<String> columns, boolean number) throws IOException {
+        receiver.begin(columns, number);
       }
 
       @Override

@@ -13,11 +13,21 @@ import java.util.Locale;
  *
  * @param body the format of the request's body
  * @param top how many classes to return for each item
+ * @param strict whether to refuse rows that would have notes
+ * @param remarks whether CSV has the columns for the remarks of each item
  * @param csv whether to answer with CSV instead of JSON
  * @param pretty whether to indent the JSON
  */
 record PredictionsQuery(
-    String model, BodyFormat body, int top, Invert invert, Fit fit, boolean csv, boolean pretty) {
+    String model,
+    BodyFormat body,
+    int top,
+    Invert invert,
+    Fit fit,
+    boolean strict,
+    boolean remarks,
+    boolean csv,
+    boolean pretty) {
   private static final int DEFAULT_TOP = 3;
   private static final int MAX_TOP = 1000;
 
@@ -31,6 +41,8 @@ record PredictionsQuery(
         request.intParameter("top", DEFAULT_TOP, 1, MAX_TOP),
         request.enumParameter("invert", Invert.class).orElse(Invert.AUTO),
         request.enumParameter("fit", Fit.class).orElse(Fit.AUTO),
+        request.booleanParameter("strict"),
+        request.booleanParameter("remarks"),
         accept != null && accept.toLowerCase(Locale.ROOT).contains("text/csv"),
         request.query().containsKey(QueryParameterCheck.PRETTY));
   }

@@ -1,15 +1,21 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
+import java.util.List;
+import java.util.Optional;
 
 /** Routes for stored datasets. Uploads have their own routes. */
 public final class DatasetRoutes {
@@ -32,15 +38,33 @@ public final class DatasetRoutes {
             Route.DATASET_CHUNKS,
             executors.healthChecks(),
             request -> datasets.chunks(ref(request)))
-        .onExecutor(
-            Route.DATASET_SAMPLES,
-            executors.shortCalls(),
-            request -> datasets.samples(ref(request)))
+        .onExecutor(Route.DATASET_SAMPLES, executors.shortCalls(), this::samples)
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 
   private static String ref(RouteRequest request) {
     return request.pathParameter("dataset");
+  }
+
+  private SampleList samples(RouteRequest request) {
+    Optional<Split> split = request.enumParameter("split", Split.class);
+    List<String> items = request.queryParameters("item");
+    if (items.isEmpty() && split.isEmpty()) {
+      return datasets.samples(ref(request));
+    }
+    if (items.isEmpty()
+        || items.size() > SampleList.MAX_ASKED
+        || !items.stream().allMatch(item -> item.matches("[0-9]{1,18}"))) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "item",
+          "Give item 1 to " + SampleList.MAX_ASKED + " times, each a whole number from 0.");
+    }
+    return datasets.items(
+        ref(request),
+        split.orElse(Split.TRAINING),
+        items.stream().map(Long::valueOf).toList(),
+        SampleList.ASKED_PICTURE_SIDE);
   }
 
   private StoreAnswer storeMnist(RouteRequest request) {

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.Threshold;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.ResponseOptions;
@@ -53,6 +54,7 @@ public final class ModelRoutes {
         .onExecutor(Route.MODEL_REMOVE, executors.shortCalls(), this::remove)
         .onExecutor(Route.MODEL_LABEL, executors.shortCalls(), this::label)
         .onExecutor(Route.MODEL_UNLABEL, executors.shortCalls(), this::unlabel)
+        .onExecutor(Route.MODEL_THRESHOLD, executors.shortCalls(), this::setThreshold)
         .onEventLoop(Route.MODEL_CONTENT, this::content)
         .onEventLoop(Route.MODEL_ONNX, this::onnx);
   }
@@ -76,6 +78,10 @@ public final class ModelRoutes {
 
   private ModelView unlabel(RouteRequest request) {
     return models.unlabel(request.pathParameter("model"), request.pathParameter("label"));
+  }
+
+  private ModelView setThreshold(RouteRequest request) {
+    return models.setThreshold(request.pathParameter("model"), request.json(Threshold.class));
   }
 
   /** Writes the answer on an executor's thread; returns false if the client has it already. */
@@ -151,8 +157,9 @@ public final class ModelRoutes {
         routing,
         (out, response) -> {
           ModelView model = models.find(reference);
-          // The same program always makes the same file from a model.
-          String tag = "\"" + model.id() + "-onnx-" + version + "\"";
+          // The same program always makes the same file from a model and its threshold.
+          String threshold = model.threshold() == null ? "" : "-" + model.threshold();
+          String tag = "\"" + model.id() + threshold + "-onnx-" + version + "\"";
           if (options.knows(tag)) {
             response.putHeader("ETag", tag);
             return false;
@@ -162,7 +169,8 @@ public final class ModelRoutes {
                   zipHeaders(response, name(model) + "-onnx")
                       .putHeader("ETag", tag)
                       .setChunked(true));
-          models.writeOnnx(model.id(), out);
+          // Runs that share a file can have different thresholds.
+          models.writeOnnx(model.runId(), out);
           return true;
         });
   }

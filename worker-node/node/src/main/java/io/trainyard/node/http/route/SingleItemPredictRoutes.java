@@ -56,13 +56,18 @@ public final class SingleItemPredictRoutes {
         request.intParameter("predicted", 0, 0, MAX_CLASS));
   }
 
+  /** The picture or the JSON in the body. */
+  static Item item(RouteRequest request, Invert invert, Fit fit) {
+    return PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
+        ? new Item.Picture(request.bytes(), invert, fit)
+        : Item.of(request.json(ItemRequest.class));
+  }
+
   private Prediction predict(RouteRequest request) {
     Invert invert = request.enumParameter("invert", Invert.class).orElse(Invert.AUTO);
     Fit fit = request.enumParameter("fit", Fit.class).orElse(Fit.AUTO);
-    Item item =
-        PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
-            ? new Item.Picture(request.bytes(), invert, fit)
-            : Item.of(request.json(ItemRequest.class));
-    return predictor.predict(request.pathParameter("model"), item);
+    Item item = item(request, invert, fit);
+    return (request.booleanParameter("strict") ? predictor.strict() : predictor)
+        .predict(request.pathParameter("model"), item);
   }
 }

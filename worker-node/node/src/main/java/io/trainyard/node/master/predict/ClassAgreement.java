@@ -49,8 +49,8 @@ final class ClassAgreement implements PredictionReceiver {
   }
 
   @Override
-  public void begin(List<String> columns) throws IOException {
-    receiver.begin(columns);
+  public void begin(List<String> columns, boolean number) throws IOException {
+    receiver.begin(columns, number);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.model.ClassProbability;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Sorts the classes of a prediction. Pure. */
 final class ClassRanking {
@@ -18,6 +20,20 @@ final class ClassRanking {
       ranking.add(new ClassProbability(best, labels.get(best), probabilities[best]));
     }
     return ranking;
+  }
+
+  /** The same, but of two classes the one that a threshold chooses is first. */
+  static List<ClassProbability> best(
+      float[] probabilities, List<String> labels, int top, @Nullable Double threshold) {
+    if (threshold == null) {
+      return best(probabilities, labels, top);
+    }
+    // In floats, as in the ONNX graph.
+    int first = probabilities[1] >= threshold.floatValue() ? 1 : 0;
+    return IntStream.of(first, 1 - first)
+        .limit(top)
+        .mapToObj(i -> new ClassProbability(i, labels.get(i), probabilities[i]))
+        .toList();
   }
 
   private static int mostProbable(float[] probabilities, boolean[] listed) {

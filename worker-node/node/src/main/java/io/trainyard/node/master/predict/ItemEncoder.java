@@ -1,11 +1,14 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.node.service.Predictor.Item;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +20,29 @@ interface ItemEncoder {
    * An item as the dataset of the model would store it.
    *
    * @param picture how a picture was converted; null for other items
+   * @param notes about cells that were unreadable or filled
    */
-  record EncodedItem(ItemContent content, @Nullable PictureUse picture) {}
+  record EncodedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
+
+    EncodedItem(ItemContent content, @Nullable PictureUse picture) {
+      this(content, picture, List.of());
+    }
+
+    static EncodedItem ofRow(
+        PredictionRowEncoder rows, Map<String, ? extends @Nullable Object> row) {
+      ItemContent content = rows.encode(row);
+      return new EncodedItem(content, null, rows.notesOfLastRow());
+    }
+
+    /** Throws INVALID_ITEM if the item has notes. */
+    EncodedItem strictly() {
+      if (!notes.isEmpty()) {
+        throw new TrainyardException(
+            ErrorCode.INVALID_ITEM, "Refused in strict mode: " + String.join(" ", notes));
+      }
+      return this;
+    }
+  }
 
   /** How the model's items are made; null if it takes only their numbers. */
   @Nullable Preparation preparation();

@@ -32,6 +32,8 @@ final class ModelCache {
   }
 
   void add(String blobId, TrainedModel model) {
+    // The size of a checkpoint tells its parameters only roughly.
+    evictFor(model.provenance().totalParameters());
     models.put(blobId, model);
   }
 
@@ -42,6 +44,6 @@ final class ModelCache {
   }
 
   private long parameters() {
-    return models.values().stream().mapToLong(model -> model.network().parameterCount()).sum();
+    return models.values().stream().mapToLong(model -> model.provenance().totalParameters()).sum();
   }
 }

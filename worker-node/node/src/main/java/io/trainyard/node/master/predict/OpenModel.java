@@ -3,20 +3,32 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored model that is used for predictions.
  *
+ * @param familiarity null if the model has no test for unfamiliar items
  * @param batchSize how many items go through its network together
  * @param wasCached whether it was already in memory
  */
 record OpenModel(
-    ModelFileReference file, ModelProvenance provenance, int batchSize, boolean wasCached) {
+    ModelFileReference file,
+    ModelProvenance provenance,
+    @Nullable Familiarity familiarity,
+    int batchSize,
+    boolean wasCached) {
 
-  Prediction toPrediction(ItemPrediction item, List<String> notes, double milliseconds) {
-    return toList(List.of(item), notes, milliseconds).single(0).withNotes(notes);
+  /** Null if the more probable class wins. */
+  @Nullable Double threshold() {
+    return provenance.classes() == 2 ? file.run().annotations().threshold() : null;
+  }
+
+  Prediction toPrediction(ItemPrediction item, double milliseconds) {
+    return toList(List.of(item), List.of(), milliseconds).single(0);
   }
 
   PredictionList toList(List<ItemPrediction> items, List<String> notes, double milliseconds) {

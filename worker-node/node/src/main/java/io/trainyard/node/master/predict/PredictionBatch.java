@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
@@ -17,19 +18,29 @@ import org.jspecify.annotations.Nullable;
  * predictions in order. Not thread-safe.
  */
 final class PredictionBatch {
+  private static final int THRESHOLD_DIGITS = 6;
+
   private final StoredNetworks networks;
   private final OpenModel model;
   private final int top;
+  private final boolean strict;
   private final PredictionReceiver receiver;
   private final List<Entry> entries = new ArrayList<>();
   private long items;
   private long failures;
+  private long unfamiliar;
   private String firstFailure = "";
 
-  PredictionBatch(StoredNetworks networks, OpenModel model, int top, PredictionReceiver receiver) {
+  PredictionBatch(
+      StoredNetworks networks,
+      OpenModel model,
+      int top,
+      boolean strict,
+      PredictionReceiver receiver) {
     this.networks = networks;
     this.model = model;
     this.top = top;
+    this.strict = strict;
     this.receiver = receiver;
   }
 
@@ -46,14 +57,14 @@ final class PredictionBatch {
   void add(String name, List<String> cells, Encoding encoding) throws IOException {
     items++;
     try {
-      entries.add(new Entry(name, cells, encoding.encode(), null));
+      EncodedItem item = encoding.encode();
+      entries.add(new Entry(name, cells, strict ? item.strictly() : item, null));
     } catch (TrainyardException e) {
       if (e.code().type() != ErrorType.USER) {
         throw e;
       }
       String error = e.problem().detail();
       entries.add(new Entry(name, cells, null, error));
-      firstFailure = failures++ == 0 ? name + ": " + error : firstFailure;
     }
     if (entries.size() >= model.batchSize()) {
       flush();
@@ -68,31 +79,44 @@ final class PredictionBatch {
             .filter(Objects::nonNull)
             .map(EncodedItem::content)
             .toList();
-    float[][] probabilities =
-        contents.isEmpty() ? new float[0][] : networks.predict(model, contents);
+    List<StoredNetworks.Answer> answers =
+        contents.isEmpty() ? List.of() : networks.predict(model, contents);
     int next = 0;
     for (Entry entry : entries) {
-      boolean valid = entry.item() != null;
-      receiver.add(entry.cells(), prediction(entry, valid ? probabilities[next] : new float[0]));
-      next += valid ? 1 : 0;
+      EncodedItem item = entry.item();
+      ItemPrediction prediction =
+          item == null
+              ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
+              : Answers.of(model, entry.name(), item, answers.get(next++), top);
+      if (prediction.error() != null && failures++ == 0) {
+        firstFailure = entry.name() + ": " + prediction.error();
+      }
+      unfamiliar += Boolean.TRUE.equals(prediction.unfamiliar()) ? 1 : 0;
+      receiver.add(entry.cells(), prediction);
     }
     entries.clear();
   }
 
-  private ItemPrediction prediction(Entry entry, float[] probabilities) {
-    return new ItemPrediction(
-        entry.name(),
-        ClassRanking.best(probabilities, model.provenance().labels(), top),
-        entry.item() == null ? null : entry.item().picture(),
-        entry.error());
-  }
-
-  /** Counts the items that could not be classified, with the first reason. */
+  /** Counts the items that are unfamiliar, and those without an answer, with the first reason. */
   List<String> notes() {
-    return failures == 0
-        ? List.of()
-        : List.of(
-            "%d of %d items could not be classified. The first is %s"
-                .formatted(failures, items, firstFailure));
+    List<String> notes = new ArrayList<>();
+    if (failures > 0) {
+      notes.add(
+          "%d of %d items got no prediction. The first is %s"
+              .formatted(failures, items, firstFailure));
+    }
+    if (unfamiliar > 0) {
+      notes.add(
+          "%d of %d items %s unlike the training data."
+              .formatted(unfamiliar, items, unfamiliar == 1 ? "is" : "are"));
+    }
+    Double threshold = model.threshold();
+    if (threshold != null) {
+      notes.add(
+          "The model answers %s from a probability of %s."
+              .formatted(
+                  model.provenance().labels().get(1), Words.number(threshold, THRESHOLD_DIGITS)));
+    }
+    return notes;
   }
 }

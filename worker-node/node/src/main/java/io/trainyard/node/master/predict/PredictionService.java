@@ -1,12 +1,19 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
 import io.trainyard.node.run.RunRegistry;
@@ -31,6 +38,7 @@ public final class PredictionService implements Predictor {
   private final Function<String, DatasetManifest> manifests;
   private final TestData testData;
   private final LongSupplier nanoTime;
+  private final boolean strict;
 
   /**
    * Creates the service.
@@ -53,6 +61,22 @@ public final class PredictionService implements Predictor {
     this.manifests = manifests;
     this.testData = testData;
     this.nanoTime = nanoTime;
+    this.strict = false;
+  }
+
+  private PredictionService(PredictionService lenient) {
+    this.registry = lenient.registry;
+    this.networks = lenient.networks;
+    this.encoders = lenient.encoders;
+    this.manifests = lenient.manifests;
+    this.testData = lenient.testData;
+    this.nanoTime = lenient.nanoTime;
+    this.strict = true;
+  }
+
+  @Override
+  public Predictor strict() {
+    return new PredictionService(this);
   }
 
   @Override
@@ -61,15 +85,33 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     ItemEncoder encoder = encoders.of(open.provenance());
     encoder.checkKind(item.getClass());
-    EncodedItem encoded = encoder.encode(item);
-    float[] probabilities = networks.predict(open, List.of(encoded.content()))[0];
-    ItemPrediction prediction =
-        new ItemPrediction(
-            "1",
-            ClassRanking.best(probabilities, open.provenance().labels(), probabilities.length),
-            encoded.picture(),
-            /* error= */ null);
-    return open.toPrediction(prediction, encoder.notes(), millisecondsSince(start));
+    EncodedItem encoded = strict ? encoder.encode(item).strictly() : encoder.encode(item);
+    StoredNetworks.Answer answer = networks.predict(open, List.of(encoded.content())).get(0);
+    ItemPrediction prediction = Answers.of(open, "1", encoded, answer, answer.numbers().length);
+    if (prediction.error() != null) {
+      throw new TrainyardException(ErrorCode.INVALID_ITEM, prediction.error());
+    }
+    return open.toPrediction(prediction, millisecondsSince(start));
+  }
+
+  @Override
+  public SimilarPictures nearest(String model, Item item) {
+    OpenModel open = open(model);
+    ModelProvenance trained = open.provenance();
+    if (!(trained.embedding().orElse(null) instanceof PictureEmbedding embedding)) {
+      return new SimilarPictures(trained.datasetId(), List.of());
+    }
+    DatasetManifest manifest = manifests.apply(trained.datasetId());
+    ItemEncoder encoder = encoders.of(trained);
+    encoder.checkKind(item.getClass());
+    float[] numbers = networks.networkInputs(open, List.of(encoder.encode(item).content())).get(0);
+    List<Split> learned =
+        trained.networkCount() > 1
+            ? List.of(Split.TRAINING, Split.VALIDATION)
+            : List.of(Split.TRAINING);
+    return new SimilarPictures(
+        trained.datasetId(),
+        new SimilarPictureFinder(manifest, embedding, testData).find(numbers, learned));
   }
 
   @Override
@@ -85,6 +127,10 @@ public final class PredictionService implements Predictor {
   @Override
   public SampleList testItems(String model, int actual, int predicted) throws IOException {
     OpenModel open = open(model);
+    if (NumberLabel.of(open.provenance().preparation()) != null) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "The model predicts a number, so it has no classes.");
+    }
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
     return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);
   }
@@ -107,7 +153,7 @@ public final class PredictionService implements Predictor {
       throws IOException {
     encoder.checkKind(Item.Row.class);
     TablePreparation preparation = (TablePreparation) Objects.requireNonNull(encoder.preparation());
-    return new TablePredictions(networks, open, preparation).predict(table, top, receiver);
+    return new TablePredictions(networks, open, preparation, strict).predict(table, top, receiver);
   }
 
   private List<String> predictListed(
@@ -115,8 +161,8 @@ public final class PredictionService implements Predictor {
       throws IOException {
     encoder.checkKind(items.kind());
     ItemReader reader = items.reader();
-    receiver.begin(List.of("item"));
-    PredictionBatch batch = new PredictionBatch(networks, open, top, receiver);
+    receiver.begin(List.of("item"), NumberLabel.of(open.provenance().preparation()) != null);
+    PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
     for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();
       batch.add(item.name(), List.of(item.name()), () -> encoder.encode(item.content()));

@@ -11,14 +11,15 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Loads models and checkpoints from the blob store through a temporary file, so that only the
  * parameters use memory. Blocking; safe for use by any thread.
  */
 public final class StoredModelLoader {
-  /** A file contains three numbers of 4 bytes for each parameter; some checkpoints have four. */
-  static final long BYTES_PER_PARAMETER = 12;
+  /** A checkpoint contains three numbers of 4 bytes for each parameter; some have four. */
+  private static final long BYTES_PER_PARAMETER = 12;
 
   private static final long MOST_BYTES_PER_PARAMETER = 16;
 
@@ -41,14 +42,21 @@ public final class StoredModelLoader {
     this.blobs = blobs;
   }
 
-  /** Loads a network; empty if its file does not exist any more. */
-  Optional<TrainedModel> load(ModelFileReference reference) throws IOException {
+  /**
+   * Loads a model; empty if its file does not exist any more.
+   *
+   * @param makeRoom is told the number of parameters before they take memory
+   */
+  Optional<TrainedModel> load(ModelFileReference reference, LongConsumer makeRoom)
+      throws IOException {
     if (reference.bytes() > MAX_BYTES) {
       throw TrainedModel.tooLargeForPrediction();
     }
     Path copy = Files.createTempFile("trainyard-model", ".zip");
     try {
-      return download(reference, copy) ? Optional.of(read(reference, copy)) : Optional.empty();
+      return download(reference, copy)
+          ? Optional.of(read(reference, copy, makeRoom))
+          : Optional.empty();
     } finally {
       Files.delete(copy);
     }
@@ -60,10 +68,13 @@ public final class StoredModelLoader {
     }
   }
 
-  private static TrainedModel read(ModelFileReference reference, Path file) throws IOException {
+  private static TrainedModel read(ModelFileReference reference, Path file, LongConsumer makeRoom)
+      throws IOException {
     if (reference.stage() == Stage.FINAL) {
+      makeRoom.accept(ModelFile.readProvenance(file).totalParameters());
       return ModelFile.readForPrediction(file);
     }
+    makeRoom.accept(reference.bytes() / BYTES_PER_PARAMETER);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return CheckpointFile.readForPrediction(in, Files.size(file));
     }

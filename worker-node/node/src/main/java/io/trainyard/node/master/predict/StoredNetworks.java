@@ -1,9 +1,11 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
@@ -12,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the networks of stored models and runs them, one at a time. The maths library is loaded
@@ -53,9 +57,21 @@ final class StoredNetworks {
         });
   }
 
-  /** Returns the probability of each class for each item. */
-  float[][] predict(OpenModel model, List<ItemContent> items) {
-    return classify(model, networkInputs(model, items));
+  /** What a model says about an item; {@code judgement} is null if it has no such test. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Answer(float[] numbers, Familiarity.@Nullable Judgement judgement) {}
+
+  List<Answer> predict(OpenModel model, List<ItemContent> items) {
+    List<float[]> inputs = networkInputs(model, items);
+    float[][] answers = classify(model, inputs);
+    Familiarity test = model.familiarity();
+    Preparation preparation = model.provenance().preparation();
+    return IntStream.range(0, answers.length)
+        .mapToObj(
+            i ->
+                new Answer(
+                    answers[i], test == null ? null : test.judge(inputs.get(i), preparation)))
+        .toList();
   }
 
   /** The numbers that the network receives for each item. */
@@ -67,7 +83,7 @@ final class StoredNetworks {
         .orElseGet(() -> items.stream().map(ItemContent::numbers).toList());
   }
 
-  /** The same for the numbers that the network receives. */
+  /** The model's answer for the numbers that the network receives. */
   float[][] classify(OpenModel model, List<float[]> items) {
     return onMathsThread(
         () ->
@@ -78,7 +94,10 @@ final class StoredNetworks {
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {
     boolean cached = cache.find(file.blobId()) != null;
     return load(file)
-        .map(model -> new OpenModel(file, model.provenance(), batchSize(model), cached));
+        .map(
+            model ->
+                new OpenModel(
+                    file, model.provenance(), model.familiarity(), batchSize(model), cached));
   }
 
   /** The items of a batch are on the heap, and much larger than their embeddings. */
@@ -96,8 +115,7 @@ final class StoredNetworks {
     if (known != null) {
       return Optional.of(known);
     }
-    cache.evictFor(file.bytes() / StoredModelLoader.BYTES_PER_PARAMETER);
-    Optional<TrainedModel> fresh = loader.load(file);
+    Optional<TrainedModel> fresh = loader.load(file, cache::evictFor);
     fresh.ifPresent(model -> cache.add(file.blobId(), model));
     return fresh;
   }

@@ -49,7 +49,7 @@ final class TableItemEncoder implements ItemEncoder {
 
   @Override
   public EncodedItem encode(Item item) {
-    return new EncodedItem(rows.encode(cells(item)), /* picture= */ null);
+    return EncodedItem.ofRow(rows, cells(item));
   }
 
   private Map<String, @Nullable Object> cells(Item item) {

@@ -1,6 +1,5 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.PredictionRowEncoder;
@@ -10,11 +9,11 @@ import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Classifies the rows of a table file for one request. */
-record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparation preparation) {
+record TablePredictions(
+    StoredNetworks networks, OpenModel model, TablePreparation preparation, boolean strict) {
 
   /** Returns notes about the table. */
   List<String> predict(Items.Table table, int top, PredictionReceiver receiver) throws IOException {
@@ -23,17 +22,17 @@ record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparati
       PredictionRowEncoder encoder = rows.encoder(preparation);
       ClassAgreement agreement =
           new ClassAgreement(preparation, model.provenance().labels(), rows.columns(), receiver);
-      PredictionBatch batch = new PredictionBatch(networks, model, top, agreement);
-      agreement.begin(rows.columns());
-      int[] texts = rows.textColumns(preparation);
+      PredictionBatch batch = new PredictionBatch(networks, model, top, strict, agreement);
+      agreement.begin(rows.columns(), preparation.numberLabel() != null);
+
       long number = 0;
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         var cells = row.get();
         number++;
         batch.add(
             Long.toString(number),
-            answered(cells.values(), texts),
-            () -> new EncodedItem(encoder.encode(cells), /* picture= */ null));
+            List.copyOf(cells.values()),
+            () -> EncodedItem.ofRow(encoder, cells));
       }
       batch.flush();
       List<String> notes = new ArrayList<>(encoder.notes());
@@ -41,14 +40,5 @@ record TablePredictions(StoredNetworks networks, OpenModel model, TablePreparati
       notes.addAll(agreement.notes());
       return notes;
     }
-  }
-
-  /** The cells of a row as the answer repeats them. */
-  private static List<String> answered(Collection<String> cells, int[] texts) {
-    List<String> answered = new ArrayList<>(cells);
-    for (int column : texts) {
-      answered.set(column, Csv.asText(answered.get(column)));
-    }
-    return answered;
   }
 }

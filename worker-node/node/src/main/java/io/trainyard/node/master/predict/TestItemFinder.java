@@ -29,6 +29,8 @@ final class TestItemFinder {
   private final OpenModel model;
   private final DatasetManifest manifest;
   private final TestData testData;
+  private final List<Long> positions = new ArrayList<>();
+  private long itemsBeforeChunk;
   private int encodedItems;
 
   TestItemFinder(
@@ -61,10 +63,14 @@ final class TestItemFinder {
           addFrom(chunk, embedded(chunk, embedding.orElseThrow(), job, actual), predicted, found);
         }
       }
+      itemsBeforeChunk += chunk.items();
     }
     List<Feature> features = Optional.ofNullable(manifest.features()).orElse(List.of());
     return new SampleList(
-        model.provenance().datasetId(), features.stream().map(Feature::name).toList(), found);
+        model.provenance().datasetId(),
+        features.stream().map(Feature::name).toList(),
+        found,
+        positions);
   }
 
   private void addFrom(Chunk chunk, Inputs inputs, int predicted, List<ItemSample> found)
@@ -77,6 +83,7 @@ final class TestItemFinder {
       int answer = ClassRanking.best(answers[i], model.provenance().labels(), 1).get(0).index();
       if (answer == predicted) {
         found.add(ItemSampler.sample(chunk, inputs.items().get(i), manifest));
+        positions.add(itemsBeforeChunk + inputs.items().get(i));
       }
     }
   }

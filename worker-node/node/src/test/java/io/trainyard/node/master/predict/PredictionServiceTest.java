@@ -217,6 +217,10 @@ class PredictionServiceTest {
     int found = 0;
     for (int predicted = 0; predicted < 3; predicted++) {
       SampleList items = predictionService.testItems("run-a", 1, predicted);
+      assertThat(items.positions())
+          .hasSameSizeAs(items.samples())
+          .isSorted()
+          .doesNotHaveDuplicates();
       assertThat(items.samples()).allMatch(item -> item.label().equals("dog"));
       found += items.samples().size();
     }

@@ -1,12 +1,15 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -43,6 +46,29 @@ public final class SmallModel {
     return file(network, provenance);
   }
 
+  /** A model of the classes cat and dog with a test for unfamiliar items. */
+  static byte[] ofTwoClasses(TablePreparation table, Familiarity test) throws IOException {
+    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 7);
+    ModelProvenance provenance =
+        new ModelProvenance(
+            ModelType.MLP,
+            "d".repeat(64),
+            false,
+            List.of(table.itemSize()),
+            2,
+            LABELS.subList(0, 2),
+            settings,
+            1,
+            10,
+            SoftwareVersions.current(),
+            table);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    ModelFile.write(
+        new TrainedModel(Network.initialise(provenance.layout(), settings), provenance).with(test),
+        file);
+    return file.toByteArray();
+  }
+
   /** A model behind an encoder, for pictures of 4x4. */
   static byte[] head() throws IOException {
     Hyperparameters settings =
@@ -68,13 +94,14 @@ public final class SmallModel {
 
   private static ModelProvenance provenance(
       Hyperparameters settings, List<Integer> itemShape, @Nullable Preparation preparation) {
+    List<String> labels = NumberLabel.of(preparation) == null ? LABELS : List.of("price");
     return new ModelProvenance(
         ModelType.MLP,
         "d".repeat(64),
         false,
         itemShape,
-        LABELS.size(),
-        LABELS,
+        labels.size(),
+        labels,
         settings,
         1,
         10,

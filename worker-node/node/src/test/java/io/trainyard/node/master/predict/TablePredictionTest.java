@@ -9,18 +9,25 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.model.Threshold;
+import io.trainyard.engine.familiarity.ColumnRanges;
+import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Item;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -48,6 +55,9 @@ class TablePredictionTest {
           List.of("name", "sex", "age", "pet"),
           true,
           "pet");
+
+  private static final String FAULTY_ROWS =
+      "name,age,sex,pet\nA,22,male,\nB,5000,male,\nC,1e39,male,\nD,22,,\n";
 
   @TempDir Path folder;
 
@@ -88,7 +98,11 @@ class TablePredictionTest {
   }
 
   private void store(int itemSize, @Nullable Preparation preparation) throws IOException {
-    file = SmallModel.file(7, List.of(itemSize), preparation);
+    store(SmallModel.file(7, List.of(itemSize), preparation));
+  }
+
+  private void store(byte[] model) {
+    file = model;
     var owner = scenario.worker("worker-1");
     scenario
         .running("run-a", owner)
@@ -170,12 +184,104 @@ class TablePredictionTest {
         .containsExactly(cats + " of 600 predictions agree with the column pet.");
   }
 
+  @Test
+  void everyRowGetsANumberWithItsRange() throws IOException {
+    NumberLabel price =
+        new NumberLabel(
+            20, new NumberLabel.Levels(0, 99, 20, 9), new NumberLabel.Targets(0, 99, null, 30, 10));
+    store(
+        3,
+        new TablePreparation(
+            PASSENGERS.inputs(), PASSENGERS.columns(), true, "pet", ",", null, price));
+    List<ItemPrediction> predictions = new ArrayList<>();
+
+    PredictionList summary =
+        classifyTable(
+            "name,age,sex,pet\na,20,male,5\nb,1e39,male,6\nc,inf,female,7\n", predictions);
+
+    assertThat(predictions)
+        .hasSize(3)
+        .extracting(ItemPrediction::number)
+        .containsOnly(new PredictedNumber(30, 30 - 10 * 1.645, 30 + 10 * 1.645));
+    assertThat(summary.notes()).singleElement().asString().contains("2 cells", "1e39");
+    assertThat(predictionService.predict("run-a", new Item.Row(Map.of("age", 22))).number())
+        .isEqualTo(predictions.get(0).number());
+  }
+
+  private void storeWithSafeguards() throws IOException {
+    ColumnRanges ranges = new ColumnRanges(new float[] {1, -2.5f}, new float[] {1, 5}, 0.25f);
+    store(SmallModel.ofTwoClasses(PASSENGERS, new Familiarity(ranges, null)));
+  }
+
+  @Test
+  void eachRowHasItsOwnMarkAndNotes() throws IOException {
+    storeWithSafeguards();
+    List<ItemPrediction> rows = new ArrayList<>();
+
+    PredictionList summary = classifyTable(FAULTY_ROWS, rows);
+
+    assertThat(rows).allMatch(row -> row.classes().size() == 2);
+    assertThat(rows)
+        .extracting(ItemPrediction::unfamiliar)
+        .containsExactly(false, true, false, false);
+    assertThat(rows)
+        .extracting(row -> String.join(" ", row.remarks()))
+        .containsExactly(
+            "",
+            "Unlike the training data: age 5000; trained on 5 to 80.",
+            "Column age has \"1e39\" instead of a number; 28 is used instead.",
+            "Column sex has no value; male is used instead.");
+    assertThat(summary.notes()).contains("1 of 4 items is unlike the training data.");
+  }
+
+  @Test
+  void strictModeRefusesOnlyTheRowsWithNotes() throws IOException {
+    storeWithSafeguards();
+    List<ItemPrediction> rows = new ArrayList<>();
+
+    classifyTable(predictionService.strict(), FAULTY_ROWS, rows);
+
+    assertThat(rows)
+        .extracting(row -> row.error() != null)
+        .containsExactly(false, false, true, true);
+    assertThatThrownBy(
+            () -> predictionService.strict().predict("run-a", new Item.Row(Map.of("age", 22))))
+        .hasMessageStartingWith("Refused in strict mode: There is no column sex");
+  }
+
+  @Test
+  void aModelWithoutTheTestMarksNothing() throws IOException {
+    store(3, PASSENGERS);
+
+    assertThat(predictionService.predict("run-a", new Item.Row(Map.of("age", 5000))).unfamiliar())
+        .isNull();
+  }
+
+  @Test
+  void aStoredThresholdChoosesTheClassUntilItIsRemoved() throws IOException {
+    storeWithSafeguards();
+    Item row = new Item.Row(Map.of("age", 22, "sex", "male"));
+    List<ClassProbability> even = classes(row);
+
+    scenario.then(
+        new Annotated("run-a", null, null, null, null, even.get(0).index() == 0 ? 0.001 : 0.999));
+    assertThat(classes(row)).containsExactly(even.get(1), even.get(0));
+
+    scenario.then(new Annotated("run-a", null, null, null, null, Threshold.EVEN));
+    assertThat(classes(row)).isEqualTo(even);
+  }
+
   private PredictionList classifyTable(String text, List<ItemPrediction> into) throws IOException {
+    return classifyTable(predictionService, text, into);
+  }
+
+  private PredictionList classifyTable(Predictor predictor, String text, List<ItemPrediction> into)
+      throws IOException {
     Path table = Files.writeString(folder.resolve("table.csv"), text);
     PredictionReceiver receiver =
         new PredictionReceiver() {
           @Override
-          public void begin(List<String> columns) {
+          public void begin(List<String> columns, boolean number) {
             assertThat(columns).containsExactly("name", "age", "sex", "pet");
           }
 
@@ -185,7 +291,7 @@ class TablePredictionTest {
             into.add(prediction);
           }
         };
-    return predictionService.predictAll(
+    return predictor.predictAll(
         "run-a", new Items.Table(new UploadedFile(table, "table.csv"), folder), 2, receiver);
   }
 

@@ -1,0 +1,77 @@
+package io.trainyard.desktop.page.datasets;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The warnings of an upload that the user should decide on, each with the button that mends it. */
+final class UploadWarnings extends VBox {
+  private final UploadPreviewViewModel viewModel;
+  private final Translations texts;
+
+  UploadWarnings(UploadPreviewViewModel viewModel, Translations texts) {
+    super(6);
+    this.viewModel = viewModel;
+    this.texts = texts;
+    setId("upload-warnings");
+    managedProperty().bind(visibleProperty());
+  }
+
+  /** Whether a warning belongs here rather than among the notes. */
+  static boolean isImportant(String sentence, UploadPreview preview) {
+    return preview.dataWarnings().stream().anyMatch(warning -> warning.sentence().equals(sentence))
+        || WarningRemedy.of(sentence, preview).isPresent();
+  }
+
+  void show(UploadPreview preview) {
+    getChildren()
+        .setAll(
+            preview.warnings().stream()
+                .filter(one -> isImportant(one, preview))
+                .map(one -> line(one, preview))
+                .toList());
+    setVisible(!getChildren().isEmpty());
+  }
+
+  private Node line(String sentence, UploadPreview preview) {
+    Label text = LabelFactory.wrapped(new ImportNoteTexts(texts).of(sentence), "note-text");
+    text.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(text, Priority.ALWAYS);
+    HBox line = LabelFactory.line(12, text);
+    line.getStyleClass().add("note-box");
+    Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
+    remedy.ifPresent(one -> line.getChildren().add(button(one)));
+    boolean handled = remedy.map(one -> !one.mends()).orElseGet(() -> onlyInforms(sentence));
+    (handled ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
+    return line;
+  }
+
+  private static boolean onlyInforms(String sentence) {
+    return ImportNote.find(sentence)
+        .map(ImportNote.Found::note)
+        .filter(note -> note == ImportNote.SPLIT_BY_COLUMN || note == ImportNote.SPLIT_BY_ORDER)
+        .isPresent();
+  }
+
+  private Button button(WarningRemedy remedy) {
+    String title = texts.find(remedy.key()).orElseGet(() -> texts.get("datasets.remedy"));
+    Button button = Buttons.of(title, () -> viewModel.apply(remedy));
+    button.getStyleClass().add("small");
+    if (!remedy.mends()) {
+      button.getStyleClass().add("quiet");
+    }
+    button.disableProperty().bind(viewModel.busy());
+    return button;
+  }
+}

@@ -1,0 +1,51 @@
+package io.trainyard.desktop.page.result;
+
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/**
+ * Items as the user knows them, pictures or rows, below a sentence. Use it on the JavaFX thread.
+ */
+final class AssessedItemsView extends VBox {
+  private final Label explanation = LabelFactory.wrapped("", "caption");
+  private final HBox head = LabelFactory.line(12, explanation, LabelFactory.spacer());
+  private final AssessedPictures pictures;
+  private final AssessedRows rows;
+
+  /**
+   * Creates the view.
+   *
+   * @param name for screen readers
+   * @param tools stand beside the sentence
+   */
+  AssessedItemsView(Translations texts, String name, Node... tools) {
+    super(8);
+    this.pictures = new AssessedPictures(texts);
+    this.rows = new AssessedRows(texts, name);
+    head.getChildren().addAll(tools);
+    setVgrow(pictures, Priority.ALWAYS);
+    setVgrow(rows, Priority.ALWAYS);
+  }
+
+  void show(String sentence, List<AssessedItem> items) {
+    explanation.setText(sentence);
+    boolean arePictures =
+        items.stream()
+            .map(item -> item.place().item())
+            .anyMatch(item -> item != null && item.png() != null);
+    pictures.show(arePictures ? items : List.of());
+    rows.show(arePictures ? List.of() : items);
+    List<Node> parts =
+        items.isEmpty() ? List.of(head) : List.of(head, arePictures ? pictures : rows);
+    if (!getChildren().equals(parts)) {
+      getChildren().setAll(parts);
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.trainyard.desktop.page.result;
+
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/** Whole pictures with their file names, answers and similar training pictures. */
+final class AssessedPictures extends ScrollPane {
+  private static final double PICTURE = 128;
+  private static final double TEXT_WIDTH = 178;
+
+  private final Translations texts;
+  private final AssessedItemTexts words;
+  private final PictureTiles tiles;
+  private final FlowPane pane = new FlowPane(8, 16);
+
+  AssessedPictures(Translations texts) {
+    this.texts = texts;
+    this.words = new AssessedItemTexts(texts);
+    this.tiles = new PictureTiles(texts);
+    setContent(pane);
+    setFitToWidth(true);
+    setHbarPolicy(ScrollBarPolicy.NEVER);
+    getStyleClass().add("facts-pane");
+  }
+
+  void show(List<AssessedItem> items) {
+    pane.getChildren().setAll(items.stream().map(this::tile).toList());
+  }
+
+  private Node tile(AssessedItem item) {
+    VBox facts =
+        new VBox(
+            1,
+            LabelFactory.wrapped(texts.get("result.item.labelled", item.actual()), "note-text"),
+            LabelFactory.wrapped(texts.get("result.item.answered", words.answer(item)), "strong"));
+    facts.setPrefWidth(TEXT_WIDTH);
+    if (!item.similar().isEmpty()) {
+      facts.getChildren().add(tiles.similar(item.similar()));
+    }
+    Label file = LabelFactory.wrapped(words.place(item.place()), "caption");
+    file.setPrefWidth(PICTURE + TEXT_WIDTH);
+    return new VBox(2, new HBox(10, tiles.picture(item.place(), PICTURE), facts), file);
+  }
+}

@@ -1,0 +1,157 @@
+package io.trainyard.desktop.page.result;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CardTabs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import javafx.scene.Node;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.VBox;
+
+/** Why a model errs: one tab for each part that its assessment has. Use it on the JavaFX thread. */
+final class AssessmentCard {
+  private final Translations texts;
+  private final ResultViewModel viewModel;
+  private final CardTabs choice = new CardTabs();
+  private final PanelCard card = new PanelCard(choice);
+  private final Map<Tab, ToggleButton> tabs = new EnumMap<>(Tab.class);
+  private final NumberErrorsView errors;
+  private final ClassFiguresView classes;
+  private final RankedItemsView mistakes;
+  private final ImportanceView columns;
+  private final RankedItemsView doubtful;
+  private final ThresholdView threshold;
+  private final ConfusionView confusion;
+
+  private enum Tab {
+    ERRORS,
+    CLASSES,
+    MISTAKES,
+    COLUMNS,
+    DOUBTFUL,
+    THRESHOLD,
+    CONFUSION
+  }
+
+  AssessmentCard(ResultViewModel viewModel, PageContext context) {
+    this.viewModel = viewModel;
+    this.texts = context.texts();
+    this.errors = new NumberErrorsView(texts, context.activeTheme());
+    this.classes = new ClassFiguresView(texts);
+    this.mistakes = new RankedItemsView(viewModel, texts, "mistakes");
+    this.columns = new ImportanceView(texts);
+    this.doubtful = new RankedItemsView(viewModel, texts, "doubtful");
+    this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
+    this.confusion = new ConfusionView(context);
+    for (Tab tab : Tab.values()) {
+      String title = texts.get("result.tab." + tab.name().toLowerCase(Locale.ROOT));
+      tabs.put(tab, choice.add(title, () -> card.body(content(tab))));
+    }
+  }
+
+  PanelCard node() {
+    return card;
+  }
+
+  private Node content(Tab tab) {
+    return switch (tab) {
+      case ERRORS -> errors;
+      case CLASSES -> classes.node();
+      case MISTAKES -> mistakes.node();
+      case COLUMNS -> columns.node();
+      case DOUBTFUL -> doubtful.node();
+      case THRESHOLD -> threshold;
+      case CONFUSION -> confusion;
+    };
+  }
+
+  void showLoading() {
+    showOnly(LabelFactory.muted(texts.get("result.loading")));
+  }
+
+  void showFailure(Exception failure) {
+    showOnly(
+        new VBox(
+            10,
+            LabelFactory.wrapped(FailureMessage.of(texts, failure).happened(), "danger-text"),
+            Buttons.of(texts.get("models.retry"), viewModel::load)));
+  }
+
+  private void showOnly(Node message) {
+    tabs.values().forEach(tab -> CardTabs.offer(tab, false));
+    card.body(message);
+  }
+
+  /** Shows an assessment from its first tab on. */
+  void show(RunView run, Assessment assessment) {
+    showOnly(LabelFactory.muted(texts.get("result.nothing")));
+    Estimate estimate = assessment.estimate();
+    if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
+      errors.show(assessment.points(), estimate);
+    }
+    ThresholdCurve curve = assessment.curve();
+    offer(Tab.THRESHOLD, curve != null);
+    if (curve != null) {
+      threshold.show(curve);
+    }
+    offer(Tab.COLUMNS, !assessment.importance().isEmpty());
+    columns.show(assessment.importance(), run.scoreMetric());
+    showClasses(run, assessment.classes());
+    showItems(assessment);
+    tabs.keySet().stream()
+        .filter(tab -> button(tab).isVisible())
+        .findFirst()
+        .ifPresent(this::select);
+  }
+
+  private void showClasses(RunView run, List<ClassFigures> figures) {
+    offer(Tab.CLASSES, !figures.isEmpty());
+    classes.show(figures);
+    List<List<Integer>> counts = Objects.requireNonNull(run.result()).confusion();
+    offer(Tab.CONFUSION, !figures.isEmpty() && !counts.isEmpty());
+    confusion.show(run.runId(), counts, figures.stream().map(ClassFigures::name).toList());
+  }
+
+  void showItems(Assessment assessment) {
+    offer(Tab.MISTAKES, assessment.mistakes().total() > 0);
+    mistakes.show(assessment.mistakes());
+    offer(Tab.DOUBTFUL, assessment.doubtfulLabels().total() > 0);
+    doubtful.show(assessment.doubtfulLabels());
+  }
+
+  /** Does nothing if the model has no stored mistakes. */
+  void openMistakes() {
+    if (button(Tab.MISTAKES).isVisible()) {
+      select(Tab.MISTAKES);
+      button(Tab.MISTAKES).requestFocus();
+    }
+  }
+
+  private boolean offer(Tab tab, boolean offered) {
+    CardTabs.offer(button(tab), offered);
+    return offered;
+  }
+
+  private void select(Tab tab) {
+    button(tab).setSelected(true);
+    // The tab may be selected already, from another run.
+    card.body(content(tab));
+  }
+
+  private ToggleButton button(Tab tab) {
+    return Objects.requireNonNull(tabs.get(tab));
+  }
+}

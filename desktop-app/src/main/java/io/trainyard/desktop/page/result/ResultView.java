@@ -1,0 +1,71 @@
+package io.trainyard.desktop.page.result;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.PageName;
+import java.util.Objects;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a run: the verdict with its findings, then the evidence. Use it on the JavaFX
+ * thread.
+ */
+public final class ResultView extends VBox {
+  private static final double MIN_EVIDENCE_HEIGHT = 200;
+
+  private final PageContext context;
+  private final ResultViewModel viewModel;
+  private final VerdictCard verdict;
+  private final AssessmentCard evidence;
+  private @Nullable RunView run;
+
+  public ResultView(PageContext context) {
+    this.context = context;
+    this.viewModel = new ResultViewModel(context);
+    this.verdict = new VerdictCard(context.texts(), this::apply);
+    this.evidence = new AssessmentCard(viewModel, context);
+    evidence.node().setMinHeight(MIN_EVIDENCE_HEIGHT);
+    evidence.node().setPrefHeight(MIN_EVIDENCE_HEIGHT);
+    setVgrow(evidence.node(), Priority.ALWAYS);
+    getStyleClass().add("run-column");
+    getChildren().addAll(verdict, evidence.node());
+    viewModel
+        .assessment()
+        .addListener(
+            (o, before, now) -> now.ifPresent(next -> showAssessment(before.isEmpty(), next)));
+    viewModel
+        .failure()
+        .addListener(
+            (o, before, now) -> now.ifPresentOrElse(evidence::showFailure, evidence::showLoading));
+  }
+
+  /** Shows a run that has succeeded, and loads its assessment. */
+  public void show(RunView next) {
+    run = next;
+    verdict.show(Objects.requireNonNull(next.result()));
+    evidence.showLoading();
+    viewModel.show(next);
+  }
+
+  private void showAssessment(boolean first, Assessment assessment) {
+    if (first) {
+      evidence.show(Objects.requireNonNull(run), assessment);
+    } else {
+      evidence.showItems(assessment);
+    }
+  }
+
+  private void apply(Remedy remedy) {
+    if (remedy.action().equals(Remedy.INSPECT)) {
+      evidence.openMistakes();
+    } else if (remedy.action().equals(Remedy.ADD_DATA)) {
+      context.navigation().open(PageName.DATASETS);
+    } else if (!viewModel.busy().get()) {
+      viewModel.train(remedy);
+    }
+  }
+}

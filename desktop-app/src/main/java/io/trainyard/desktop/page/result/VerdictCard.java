@@ -1,0 +1,102 @@
+package io.trainyard.desktop.page.result;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.HyperparameterTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** How good a model is, and what to do next. Use it on the JavaFX thread. */
+final class VerdictCard extends VBox {
+  private final Translations texts;
+  private final EstimateTexts words;
+  private final Consumer<Remedy> apply;
+
+  /**
+   * Creates the card.
+   *
+   * @param apply does what a finding proposes
+   */
+  VerdictCard(Translations texts, Consumer<Remedy> apply) {
+    this.texts = texts;
+    this.words = new EstimateTexts(texts);
+    this.apply = apply;
+    getStyleClass().addAll("run-card", "verdict-card");
+    setMinHeight(USE_PREF_SIZE);
+  }
+
+  void show(RunResult result) {
+    Estimate estimate = result.withEstimate().estimate();
+    boolean nearChance = estimate != null && !estimate.beatsBaseline();
+    (nearChance ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
+    getChildren()
+        .setAll(
+            estimate == null
+                ? LabelFactory.wrapped(texts.get("result.noEstimate"), "medium")
+                : verdict(estimate));
+    result.findings().forEach(finding -> getChildren().add(line(finding)));
+  }
+
+  private Node verdict(Estimate estimate) {
+    String expectation = words.expectation(estimate);
+    String evidence =
+        words.baseline(estimate) + " " + texts.get("result.measured", estimate.items());
+    return estimate.beatsBaseline()
+        ? new VBox(
+            2,
+            LabelFactory.wrapped(expectation, "big-title"),
+            LabelFactory.wrapped(evidence, "muted"))
+        : new VBox(
+            2,
+            LabelFactory.wrapped(texts.get("result.nearChance"), "big-title"),
+            LabelFactory.wrapped(expectation + " " + evidence, "note-text"));
+  }
+
+  private Node line(Finding finding) {
+    Label text = LabelFactory.wrapped(words.finding(finding), "note-text");
+    text.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(text, Priority.ALWAYS);
+    HBox line = LabelFactory.line(16, text);
+    line.getStyleClass().add("finding");
+    Remedy remedy = finding.remedy();
+    texts
+        .find("result.remedy." + remedy.action())
+        .ifPresent(title -> line.getChildren().add(button(title, remedy)));
+    return line;
+  }
+
+  private Button button(String title, Remedy remedy) {
+    Button button = Buttons.of(title, () -> apply.accept(remedy));
+    button.getStyleClass().add("small");
+    if (!remedy.request().isEmpty()) {
+      button.setTooltip(
+          new Tooltip(
+              remedy.request().entrySet().stream()
+                  .map(one -> setting(one.getKey(), one.getValue()))
+                  .collect(Collectors.joining("\n"))));
+    }
+    return button;
+  }
+
+  private String setting(String key, Object value) {
+    HyperparameterTexts names = new HyperparameterTexts(texts);
+    return HyperparameterCatalog.find(key).map(names::label).orElse(key)
+        + ": "
+        + names.value(value);
+  }
+}

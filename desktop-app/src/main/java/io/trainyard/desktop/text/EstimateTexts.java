@@ -1,0 +1,81 @@
+package io.trainyard.desktop.text;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.RoundedEstimate;
+import io.trainyard.contract.score.Score;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Words how good a model is, and what holds it back. Thread-safe. */
+public record EstimateTexts(Translations texts) {
+  /** The estimate of a run; empty unless it has succeeded. */
+  public static Optional<Estimate> of(RunView run) {
+    return Optional.ofNullable(run.result()).map(result -> result.withEstimate().estimate());
+  }
+
+  /** What runs are ranked by: the estimate, or else the test score; null without a result. */
+  public static @Nullable Score score(RunView run) {
+    return of(run).map(Estimate::score).orElseGet(run::testScore);
+  }
+
+  /** Whether a run has succeeded with a model that is not clearly better than guessing. */
+  public static boolean isNearChance(RunView run) {
+    return of(run).filter(estimate -> !estimate.beatsBaseline()).isPresent();
+  }
+
+  /** "Expect about 91 % right (86 to 95)." */
+  public String expectation(Estimate estimate) {
+    return words("result.expect.", estimate);
+  }
+
+  /** "Always guessing gives 20 %." */
+  public String baseline(Estimate estimate) {
+    return words("result.baseline.", estimate);
+  }
+
+  /** "91 % (86 to 95)", for tables. */
+  public String brief(Estimate estimate) {
+    return words("result.brief.", estimate);
+  }
+
+  /** The heading of a column with {@link #figure}s of classes and numbers. */
+  public String heading() {
+    return texts.get("result.expected");
+  }
+
+  /** "91 %" or "error 12,400", for lists. */
+  public String figure(RunView run) {
+    return figure(of(run).orElse(null), run.testScore());
+  }
+
+  /** The rounded estimate, or else the test score. */
+  public String figure(@Nullable Estimate estimate, @Nullable Score tested) {
+    return estimate == null
+        ? ScoreTexts.usual(texts).value(tested)
+        : words("result.figure.", estimate);
+  }
+
+  private String words(String key, Estimate estimate) {
+    RoundedEstimate rounded = estimate.rounded();
+    return texts.get(
+        key + rounded.metric().word(),
+        Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
+            .map(figure -> RoundedEstimate.text(figure, texts.locale()))
+            .toArray());
+  }
+
+  /** A finding that this version does not know stays in English. */
+  public String finding(Finding finding) {
+    try {
+      return texts
+          .find("result.finding." + finding.code(), finding.values().toArray())
+          .orElse(finding.text());
+    } catch (IllegalArgumentException e) {
+      // An imported run may have values of another type than its code.
+      return finding.text();
+    }
+  }
+}

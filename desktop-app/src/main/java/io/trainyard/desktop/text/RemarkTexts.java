@@ -1,0 +1,40 @@
+package io.trainyard.desktop.text;
+
+import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.model.UnfamiliarCell;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Words what a person should know about the item of a prediction. Thread-safe. */
+public record RemarkTexts(Translations texts) {
+  /** Says that the item is unlike the training data, then why; empty if it is not. */
+  public List<String> unfamiliar(Prediction prediction) {
+    if (!Boolean.TRUE.equals(prediction.unfamiliar())) {
+      return List.of();
+    }
+    List<UnfamiliarCell> cells =
+        Objects.requireNonNullElse(prediction.unfamiliarCells(), List.of());
+    return Stream.concat(
+            Stream.of(texts.get("models.unfamiliar")), cells.stream().map(this::reason))
+        .toList();
+  }
+
+  private String reason(UnfamiliarCell cell) {
+    return cell.value() == null
+        ? texts.get("models.unfamiliar.word", cell.column())
+        : texts.get(
+            "models.unfamiliar.range",
+            cell.column(),
+            cell.value(),
+            String.valueOf(cell.lowest()),
+            String.valueOf(cell.highest()));
+  }
+
+  /** About cells that were unreadable or filled. */
+  public List<String> notes(Prediction prediction) {
+    return Objects.requireNonNullElse(prediction.notes(), List.<String>of()).stream()
+        .map(new ImportNoteTexts(texts)::of)
+        .toList();
+  }
+}

@@ -1,0 +1,115 @@
+package io.trainyard.cli.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.client.ModelsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ThresholdCurve;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard model threshold}: shows or stores the threshold of a model with two classes. */
+@Command(
+    name = "threshold",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show or store the probability from which a model of two classes answers the second one.",
+      "It trades missed items for false alarms. Predictions and the ONNX export use it."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard model threshold last", "  trainyard model threshold production 0.3"})
+public final class ModelThresholdCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(index = "0", paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  private String model;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "VALUE",
+      description = "The threshold to store, above 0 and below 1. 0.5 is the same as none.")
+  private @Nullable Double value;
+
+  /**
+   * The answer in JSON.
+   *
+   * @param positive the class whose precision and recall {@code figures} has
+   * @param figures of the nearest threshold that was measured; null if the model has no curve
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Answer(
+      String runId,
+      double threshold,
+      String thresholdClass,
+      @Nullable String positive,
+      ThresholdCurve.@Nullable Point figures) {}
+
+  public ModelThresholdCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    Threshold wanted = value == null ? null : new Threshold(value);
+    ModelsClient models = context.client().models();
+    ModelView found = ModelLookup.find(context.client(), model);
+    Assessment assessment = models.assessment(found.runId(), 0, 0);
+    if (assessment.classes().size() != 2) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "Only a model of two classes has a threshold.");
+    }
+    ModelView now = wanted == null ? found : models.setThreshold(found.runId(), wanted.threshold());
+    print(now.runId(), Objects.requireNonNullElse(now.threshold(), Threshold.EVEN), assessment);
+    return ExitCode.OK;
+  }
+
+  private void print(String runId, double threshold, Assessment assessment) {
+    TerminalOutput output = context.terminal();
+    ThresholdCurve curve = assessment.curve();
+    String second = assessment.classes().get(1).name();
+    if (curve == null || curve.points().isEmpty()) {
+      String text =
+          "The model answers \"%s\" from a probability of %s on. It has no figures for other thresholds."
+              .formatted(Words.safe(second), QuantityFormat.number(threshold));
+      output.printSentences(json, new Answer(runId, threshold, second, null, null), List.of(text));
+      return;
+    }
+    Answer answer =
+        new Answer(runId, threshold, second, curve.positive(), curve.nearest(threshold));
+    output.printSentences(json, answer, List.of(Words.safe(curve.sentence(threshold))));
+    if (!json && value == null) {
+      output.print("");
+      choices(curve).lines(output.style()).forEach(output::print);
+    }
+  }
+
+  private static Table choices(ThresholdCurve curve) {
+    Table table = new Table(">THRESHOLD", ">PRECISION", ">RECALL", ">ACCURACY");
+    DoubleStream.of(0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95)
+        .mapToObj(curve::nearest)
+        .distinct()
+        .forEach(
+            point ->
+                table.row(
+                    String.format(Locale.ROOT, "%.2f", point.threshold()),
+                    point.givesPositive() ? Words.percent(point.precision(), 1) : "-",
+                    Words.percent(point.recall(), 1),
+                    Words.percent(point.accuracy(), 1)));
+    return table;
+  }
+}

@@ -1,0 +1,160 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
+public record AssessmentPrinter(TerminalOutput output, String runId, Assessment assessment) {
+  private static final int MOST_CLASSES = 10;
+  private static final int MOST_COLUMNS = 5;
+  private static final int WIDTH = 80;
+  private static final String INDENT = "  ";
+
+  /** Asks the cluster for the assessment. Without one, the result of the run has to do. */
+  public static AssessmentPrinter of(CommandContext context, RunView run, RunResult result) {
+    TrainyardClient client = context.client();
+    Assessment assessment;
+    try {
+      assessment = client.models().assessment(run.runId(), 0, 0);
+    } catch (TrainyardException e) {
+      // The model was removed, the master is older than this program, or it does not answer.
+      assessment = Assessment.of(result, classNames(run, client));
+    }
+    return new AssessmentPrinter(context.terminal(), run.runId(), assessment);
+  }
+
+  private static List<String> classNames(RunView run, TrainyardClient client) {
+    String dataset = run.datasetId();
+    try {
+      return dataset == null ? List.of() : client.datasets().find(dataset).labels();
+    } catch (TrainyardException e) {
+      // The dataset was removed, or the cluster does not answer: the numbers have to do.
+      return List.of();
+    }
+  }
+
+  /** Ends with an empty line. */
+  public void print() {
+    Estimate estimate = assessment.estimate();
+    if (estimate == null) {
+      sentence("No item was held out, so nothing tells how good the model is.");
+    } else {
+      sentence(output.style().bold(estimate.sentence()));
+      warnings(estimate).forEach(text -> sentence(output.style().caution(Words.safe(text))));
+      findings();
+      output.print("");
+      details(estimate);
+    }
+    output.print("");
+  }
+
+  /** A run that was stored without an assessment has no findings that would say this. */
+  private List<String> warnings(Estimate estimate) {
+    if (!assessment.findings().isEmpty()) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    if (!estimate.beatsBaseline()) {
+      warnings.add("The score is not clearly better than that of guessing.");
+    }
+    List<String> never =
+        assessment.classes().stream()
+            .filter(one -> one.items() > 0 && one.predicted() == 0)
+            .map(ClassFigures::name)
+            .toList();
+    if (!never.isEmpty()) {
+      warnings.add("The model never predicts " + Words.some(never, MOST_CLASSES) + ".");
+    }
+    return warnings;
+  }
+
+  private void findings() {
+    List<Finding> findings = assessment.findings();
+    if (!findings.isEmpty()) {
+      output.print("");
+    }
+    for (Finding finding : findings) {
+      output.printWrapped("- " + Words.safe(finding.text()), INDENT.length());
+      // Not wrapped, so that it can be pasted.
+      finding.remedy().command(runId).ifPresent(command -> output.print(INDENT + INDENT + command));
+    }
+  }
+
+  private void details(Estimate estimate) {
+    String basis = "On " + QuantityFormat.count(estimate.items(), "held-out item");
+    List<ClassFigures> classes = assessment.classes();
+    if (classes.isEmpty()) {
+      estimate
+          .errorFigures(output.unicode() ? "R²" : "R2")
+          .ifPresent(text -> sentence(basis + ": " + text + "."));
+    } else if (classes.size() <= MOST_CLASSES) {
+      table(basis + ":", classes);
+    } else {
+      List<ClassFigures> weakest = weakest(classes);
+      table(
+          "%s, the %s of %s classes with the lowest recall:"
+              .formatted(basis, weakest.size(), classes.size()),
+          weakest);
+    }
+    if (estimate.beatsBaseline()) {
+      columns();
+    }
+  }
+
+  private static List<ClassFigures> weakest(List<ClassFigures> classes) {
+    return classes.stream()
+        .filter(one -> one.items() > 0)
+        .sorted(Comparator.comparingDouble(one -> (double) one.correct() / one.items()))
+        .limit(MOST_CLASSES)
+        .toList();
+  }
+
+  private void table(String title, List<ClassFigures> classes) {
+    long largest = classes.stream().mapToLong(ClassFigures::items).max().orElse(0);
+    Table table = new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
+    for (ClassFigures one : classes) {
+      table.row(
+          one.name(),
+          QuantityFormat.count(one.items()),
+          percent(one.precision(), largest),
+          percent(one.recall(), largest));
+    }
+    sentence(title);
+    table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
+  }
+
+  private static String percent(@Nullable Double share, long items) {
+    return share == null ? "-" : Words.percent(share, items);
+  }
+
+  private void columns() {
+    List<String> columns =
+        assessment.importance().stream()
+            .filter(one -> one.loss() > one.noise())
+            .limit(MOST_COLUMNS)
+            .map(one -> Words.printable(one.column()))
+            .toList();
+    if (!columns.isEmpty()) {
+      output.printSentence("Columns that matter most: " + String.join(", ", columns) + ".");
+    }
+  }
+
+  private void sentence(String text) {
+    output.printWrapped(text, 0);
+  }
+}

@@ -1,0 +1,60 @@
+package io.trainyard.cli.run;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.NewFileCheck;
+import io.trainyard.cli.text.QuantityFormat;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard report}: saves the report of a run as one HTML file. */
+@Command(
+    name = "report",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Save how good a run's model is, and why it errs, as one HTML file that needs no network.",
+      "The file contains items of the data: the worst mistakes, and those with doubtful labels."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  trainyard report last", "  trainyard report 3f2a --output flowers.html"})
+public final class ReportCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  private String run;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "The file to write (default: report-RUN.html in the current folder).")
+  private @Nullable Path output;
+
+  @Option(names = "--force", description = "Replace the file if it exists.")
+  private boolean force;
+
+  public ReportCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    var client = context.client();
+    String id = RunLookup.find(client, run).runId();
+    Path target =
+        output == null ? Path.of("report-" + id.replaceAll("[^\\w-]", "_") + ".html") : output;
+    NewFileCheck.check(target, force);
+    client.runs().downloadReport(id, target);
+    String text =
+        "The report was saved as %s (%s). It can contain items of the data."
+            .formatted(target, QuantityFormat.bytes(target.toFile().length()));
+    context
+        .terminal()
+        .printSentences(json, Map.of("runId", id, "file", target.toString()), List.of(text));
+    return ExitCode.OK;
+  }
+}

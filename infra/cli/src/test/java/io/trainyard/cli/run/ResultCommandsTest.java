@@ -1,0 +1,174 @@
+package io.trainyard.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.cli.CommandTestCluster;
+import io.trainyard.cli.ExampleRuns;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.run.PhaseTimes;
+import io.trainyard.contract.run.RunList;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ColumnImportance;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.NumberErrors;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ResultCommandsTest {
+  private static final String ASSESSMENT = "/api/v1/models/r-1/assessment";
+
+  private final CommandTestCluster cluster = new CommandTestCluster();
+
+  @BeforeEach
+  void run() {
+    RunView run = ExampleRuns.succeeded("r-1");
+    cluster.on("/api/v1/runs", new RunList(List.of(run), 1)).on("/api/v1/runs/r-1", run);
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void showLeadsWithTheVerdictAndTheFindings() throws IOException {
+    cluster.on(
+        ASSESSMENT,
+        Json.read(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow(), Assessment.class));
+
+    assertThat(cluster.run("show", "last")).isZero();
+
+    assertThat(cluster.lines())
+        .startsWith(
+            "Expect about 92 % right (89 to 95). Always guessing gives 88 %.",
+            "",
+            "- The model finds only 48 of the 120 items of the rare class \"left\". Give rare classes more weight; that costs some false alarms.",
+            "    trainyard clone r-1 --set classWeights=balanced",
+            "",
+            "On 1,000 held-out items:",
+            "CLASS   ITEMS  PRECISION  RECALL",
+            "left      120     85.7 %  40.0 %");
+  }
+
+  @Test
+  void aRunWithoutItsModelShowsWhatItsTestTells() {
+    cluster.refusing(ASSESSMENT, ErrorCode.MODEL_NOT_FOUND, "The model was removed.");
+
+    assertThat(cluster.run("show", "last")).isZero();
+
+    assertThat(cluster.out()).startsWith("Expect about 98.7 % right");
+    assertThat(cluster.lines())
+        .contains("test        accuracy 98.71 % on 10,000 items, loss 0.0391");
+  }
+
+  @Test
+  void warnsOfAnOldModelThatHasNotLearned() {
+    show(List.of(List.of(195, 0), List.of(5, 0)), List.of("healthy", "ill\u001b[2J"));
+
+    assertThat(cluster.lines())
+        .contains(
+            "The score is not clearly better than that of guessing.",
+            "The model never predicts ill?[2J.");
+  }
+
+  @Test
+  void showsTheTenWeakestOfManyClasses() {
+    List<List<Integer>> confusion = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      List<Integer> row = new ArrayList<>(Collections.nCopies(30, 0));
+      row.set(i, 99 - i);
+      row.set((i + 1) % 30, 1 + i);
+      confusion.add(row);
+    }
+
+    show(confusion, List.of());
+
+    assertThat(cluster.lines().get(2))
+        .isEqualTo("On 3,000 held-out items, the 10 of 30 classes with the lowest recall:");
+    assertThat(cluster.lines().get(4)).startsWith("29 ").endsWith("70 %");
+    assertThat(cluster.lines().get(14)).isEmpty();
+  }
+
+  private void show(List<List<Integer>> confusion, List<String> names) {
+    PhaseTimes times = new PhaseTimes(0, 0, 0, 0, 0);
+    RunResult result = new RunResult("m", 1, 1, 1, 1, 0, null, 0, 0, confusion, 1, times);
+    cluster.on(ASSESSMENT, Assessment.of(result, names));
+    assertThat(cluster.run("show", "last")).isZero();
+  }
+
+  @Test
+  void statesErrorsInTheUnitOfTheLabelAndOnlyColumnsThatAreNoChance() {
+    showNumber(41_000);
+
+    assertThat(cluster.out()).startsWith("Expect to be off by about 12,400 on average");
+    assertThat(cluster.lines())
+        .contains(
+            "On 330 held-out items: RMSE 15,000, R2 0.900.", "Columns that matter most: area.");
+  }
+
+  @Test
+  void namesNoColumnsForAModelThatGuesses() {
+    showNumber(12_400);
+
+    assertThat(cluster.out()).contains("not clearly better").doesNotContain("Columns that");
+  }
+
+  @Test
+  void mentionsAStoredThreshold() throws IOException {
+    ObjectNode model = (ObjectNode) Json.tree(Golden.answer(Route.MODEL).orElseThrow());
+    cluster.on("/api/v1/models/r-1", model.put("threshold", 0.3));
+
+    show(List.of(List.of(90, 10), List.of(10, 90)), List.of("healthy", "ill"));
+
+    assertThat(cluster.out()).contains("answers \"ill\" from its stored threshold of 0.3 on");
+  }
+
+  private void showNumber(double baseline) {
+    Estimate estimate =
+        new NumberErrors(330, 12_400.2, 15_000, 0.9, baseline, List.of()).estimate();
+    List<ColumnImportance> columns =
+        List.of(new ColumnImportance("area", 9000, 500), new ColumnImportance("door", 90, 500));
+    cluster.on(
+        ASSESSMENT,
+        new Assessment(
+            estimate,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            columns,
+            ItemPage.EMPTY,
+            ItemPage.EMPTY,
+            List.of()));
+
+    assertThat(cluster.runInTerminal(80, "show", "last")).isZero();
+  }
+
+  @Test
+  void savesAReportButReplacesNoFileUnasked(@TempDir Path folder) throws IOException {
+    cluster.on("/api/v1/runs/r-1/report", "page");
+    Path file = Files.writeString(folder.resolve("r.html"), "mine");
+
+    assertThat(cluster.run("report", "last", "-o", file.toString())).isEqualTo(2);
+    assertThat(file).hasContent("mine");
+    assertThat(cluster.run("report", "last", "-o", file.toString(), "--force")).isZero();
+
+    assertThat(file).content().contains("page");
+    assertThat(cluster.out()).contains("items of the data");
+  }
+}

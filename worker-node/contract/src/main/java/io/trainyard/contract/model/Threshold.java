@@ -1,0 +1,25 @@
+package io.trainyard.contract.model;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+
+/**
+ * Where a model of two classes draws the line between them.
+ *
+ * @param threshold the model answers its second class if that has at least this probability; above
+ *     0 and below 1. {@value #EVEN} removes a stored threshold
+ */
+public record Threshold(double threshold) {
+
+  /** The more probable class wins. */
+  public static final double EVEN = 0.5;
+
+  public Threshold {
+    if (!(threshold > 0 && threshold < 1)) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "threshold",
+          "The threshold must be above 0 and below 1, not " + threshold + ".");
+    }
+  }
+}

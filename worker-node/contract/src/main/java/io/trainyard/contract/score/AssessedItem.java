@@ -1,0 +1,44 @@
+package io.trainyard.contract.score;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.ItemSample;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An item whose answer differs from its label.
+ *
+ * @param actual the class or number of its label
+ * @param predicted the answer of a network that did not learn it
+ * @param probability of the predicted class; null for a number
+ * @param similar for a picture, the training pictures that are most like it; only the first {@value
+ *     Assessment#DEFAULT_ITEMS} items of a list have them
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record AssessedItem(
+    Place place,
+    String actual,
+    String predicted,
+    @Nullable Double probability,
+    List<Place> similar) {
+
+  public AssessedItem {
+    Objects.requireNonNull(place);
+    similar = List.copyOf(similar);
+  }
+
+  /**
+   * An item of the model's dataset.
+   *
+   * @param split {@code training}, {@code validation} or {@code test}
+   * @param index its position there, from 0
+   * @param item null in a model file, and if the dataset has been removed
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Place(String split, long index, @Nullable ItemSample item) {
+    public Place {
+      Objects.requireNonNull(split);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.trainyard.contract.score;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.run.RunResult;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How good a model is and why it errs, judged by answers for items that the answering network did
+ * not learn. What does not apply to a model, or was not stored with it, is empty or null.
+ *
+ * @param estimate null if no item was held out
+ * @param classes in the order of the dataset
+ * @param curve only for two classes
+ * @param points true and predicted numbers of some items
+ * @param importance the columns of a table, the most important first
+ * @param mistakes the worst first
+ * @param doubtfulLabels items whose label may be wrong, the most doubtful first
+ * @param columns names for the values of the items; empty for pictures
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Assessment(
+    @Nullable Estimate estimate,
+    List<Finding> findings,
+    List<ClassFigures> classes,
+    @Nullable ThresholdCurve curve,
+    List<NumberErrors.Point> points,
+    List<ColumnImportance> importance,
+    ItemPage mistakes,
+    ItemPage doubtfulLabels,
+    List<String> columns) {
+
+  /** How many items of each list an answer has unless the request says otherwise, and at most. */
+  public static final int DEFAULT_ITEMS = 12;
+
+  public static final int MAX_ITEMS = 50;
+
+  public Assessment {
+    Objects.requireNonNull(mistakes);
+    Objects.requireNonNull(doubtfulLabels);
+    findings = List.copyOf(findings);
+    classes = List.copyOf(classes);
+    points = List.copyOf(points);
+    importance = List.copyOf(importance);
+    columns = List.copyOf(columns);
+  }
+
+  /**
+   * What the result of a run alone tells.
+   *
+   * @param classNames may be empty
+   */
+  public static Assessment of(RunResult result, List<String> classNames) {
+    NumberErrors errors = result.testErrors();
+    return new Assessment(
+        result.withEstimate().estimate(),
+        result.findings(),
+        ClassAccuracy.of(result, classNames).stream().map(ClassFigures::of).toList(),
+        null,
+        errors == null ? List.of() : errors.points(),
+        List.of(),
+        ItemPage.EMPTY,
+        ItemPage.EMPTY,
+        List.of());
+  }
+
+  public Assessment withFindings(List<Finding> found) {
+    return new Assessment(
+        estimate, found, classes, curve, points, importance, mistakes, doubtfulLabels, columns);
+  }
+
+  public Assessment withItems(ItemPage worst, ItemPage doubtful, List<String> names) {
+    return new Assessment(
+        estimate, findings, classes, curve, points, importance, worst, doubtful, names);
+  }
+}

@@ -1,0 +1,142 @@
+package io.trainyard.contract.score;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.codec.Words;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The score to expect on new items, measured on items that the answering network did not learn.
+ *
+ * @param metric {@code accuracy}, from 0 to 1, or {@code error}: the mean absolute error in the
+ *     unit of the label
+ * @param low with {@code high} the 95 % interval
+ * @param baseline the score of always guessing the most frequent class, or the median
+ * @param items how many items were answered
+ * @param rmse root of the mean squared error; null for classes
+ * @param r2 share of the variance that the model explains; null for classes, and if all true values
+ *     are equal
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Estimate(
+    String metric,
+    double value,
+    double low,
+    double high,
+    double baseline,
+    long items,
+    @Nullable Double rmse,
+    @Nullable Double r2) {
+
+  public Estimate {
+    if (metric == null
+        || !(0 <= low && low <= value && value <= high && baseline >= 0)
+        || !Double.isFinite(high + baseline)) {
+      throw new IllegalArgumentException(
+          "an estimate of " + value + " from " + low + " to " + high);
+    }
+  }
+
+  /**
+   * An accuracy whose interval is that of so many independent items, which may be fewer than were
+   * answered.
+   */
+  public static Estimate ofAccuracy(
+      double value, double baseline, long items, double independentItems) {
+    Interval interval = Interval.ofShare(value, independentItems);
+    return new Estimate(
+        ScoreMetric.ACCURACY.word(),
+        value,
+        interval.low(),
+        interval.high(),
+        baseline,
+        items,
+        null,
+        null);
+  }
+
+  /** An error whose interval is that of so many independent items. */
+  public static Estimate ofErrors(NumberErrors errors, double independentItems) {
+    double variance = Math.max(0, errors.rmse() * errors.rmse() - errors.error() * errors.error());
+    Interval interval =
+        Interval.ofPositiveMean(errors.error(), Math.sqrt(variance), independentItems);
+    return new Estimate(
+        ScoreMetric.ERROR.word(),
+        errors.error(),
+        interval.low(),
+        interval.high(),
+        errors.baselineError(),
+        errors.items(),
+        errors.rmse(),
+        errors.r2());
+  }
+
+  /** From counts of independent items as [actual class][predicted class]; null without items. */
+  public static @Nullable Estimate ofConfusion(List<List<Integer>> confusion) {
+    long items = 0;
+    long right = 0;
+    long largestClass = 0;
+    for (int actual = 0; actual < confusion.size(); actual++) {
+      List<Integer> row = confusion.get(actual);
+      // An imported matrix can have any shape and numbers.
+      if (row.size() != confusion.size() || row.stream().anyMatch(count -> count < 0)) {
+        return null;
+      }
+      long ofClass = row.stream().mapToLong(Integer::longValue).sum();
+      items += ofClass;
+      right += row.get(actual);
+      largestClass = Math.max(largestClass, ofClass);
+    }
+    return items == 0
+        ? null
+        : ofAccuracy((double) right / items, (double) largestClass / items, items, (double) items);
+  }
+
+  public Score score() {
+    return (metric.equals(ScoreMetric.ACCURACY.word()) ? ScoreMetric.ACCURACY : ScoreMetric.ERROR)
+        .of(value);
+  }
+
+  /** Whether even the bad end of the interval is better than guessing. */
+  public boolean beatsBaseline() {
+    return score().metric().isShare() ? low > baseline : high < baseline;
+  }
+
+  /**
+   * Whether the two differ by more than noise, by Newcombe's rule for two intervals. It takes the
+   * items for different ones, so it is cautious for two models of one dataset.
+   *
+   * @throws IllegalArgumentException if the other estimate has another metric
+   */
+  public boolean differsFrom(Estimate other) {
+    if (!metric.equals(other.metric)) {
+      throw new IllegalArgumentException(metric + " cannot be compared with " + other.metric);
+    }
+    Estimate upper = value > other.value ? this : other;
+    Estimate lower = value > other.value ? other : this;
+    return upper.value - lower.value
+        > Math.hypot(upper.value - upper.low, lower.high - lower.value);
+  }
+
+  /** The figures with the digits that the interval supports. */
+  public RoundedEstimate rounded() {
+    return RoundedEstimate.of(this);
+  }
+
+  /**
+   * Such as "RMSE 15,000, R² 0.900"; empty for classes.
+   *
+   * @param r2Name how the output can write R²
+   */
+  public Optional<String> errorFigures(String r2Name) {
+    String explained = r2 == null ? "" : String.format(Locale.ROOT, ", %s %.3f", r2Name, r2);
+    return Optional.ofNullable(rmse).map(root -> "RMSE " + Words.amount(root) + explained);
+  }
+
+  /** The verdict in English: "Expect about 91 % right (86 to 95). Always guessing gives 20 %." */
+  public String sentence() {
+    return rounded().sentence();
+  }
+}

@@ -1,0 +1,25 @@
+package io.trainyard.contract.score;
+
+import io.trainyard.contract.codec.Words;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Something that holds a model back, with its evidence and what to do.
+ *
+ * @param code the name of a {@link FindingCode}. A newer node may send one that this version does
+ *     not know; then use the text
+ * @param values the evidence, in the order that the code defines
+ * @param text the finding in English
+ */
+public record Finding(String code, List<Object> values, String text, Remedy remedy) {
+
+  public static final int MAX_PER_RUN = 3;
+
+  public Finding {
+    Objects.requireNonNull(code);
+    text = Words.safe(text);
+    Objects.requireNonNull(remedy);
+    values = List.copyOf(values);
+  }
+}

@@ -1,0 +1,103 @@
+package io.trainyard.contract.score;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.TaskRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What to do about a finding, as a command or as the request behind a button.
+ *
+ * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code inspect}
+ *     its mistakes, or {@code add-data}. A newer node may send another one
+ * @param request the body for the route that continues, clones or submits a run; else empty
+ */
+public record Remedy(String action, Map<String, Object> request) {
+
+  public static final String CONTINUE = "continue";
+  public static final String CLONE = "clone";
+  public static final String TRAIN = "train";
+  public static final String INSPECT = "inspect";
+  public static final String ADD_DATA = "add-data";
+
+  public Remedy {
+    Objects.requireNonNull(action);
+    request = Collections.unmodifiableMap(new TreeMap<>(request));
+  }
+
+  public static Remedy moreEpochs(int epochs) {
+    return new Remedy(CONTINUE, Map.of("epochs", epochs));
+  }
+
+  /** Takes fields of a {@link CloneRequest}. */
+  public static Remedy cloneWith(Map<String, Object> settings) {
+    return new Remedy(CLONE, settings);
+  }
+
+  /** Takes fields of a {@link TaskRequest} whose options have the same names. */
+  public static Remedy trainWith(Map<String, Object> settings) {
+    return new Remedy(TRAIN, settings);
+  }
+
+  public static Remedy inspect() {
+    return new Remedy(INSPECT, Map.of());
+  }
+
+  public static Remedy addData() {
+    return new Remedy(ADD_DATA, Map.of());
+  }
+
+  /**
+   * The command line; empty for an unknown action.
+   *
+   * @param run the id of the run, or a prefix of it
+   */
+  public Optional<String> command(String run) {
+    return Optional.ofNullable(
+        switch (action) {
+          case CONTINUE -> "trainyard continue " + run + options(" --%s %s");
+          case CLONE -> "trainyard clone " + run + options(" --set %s=%s");
+          case TRAIN -> "trainyard train" + options(" --%s %s");
+          case INSPECT -> "trainyard report " + run;
+          case ADD_DATA -> "trainyard train LARGER_FILE_OR_FOLDER";
+          default -> null;
+        });
+  }
+
+  public Optional<ContinueRequest> continueRequest() {
+    return action.equals(CONTINUE)
+        ? Optional.of(requestAs(ContinueRequest.class))
+        : Optional.empty();
+  }
+
+  public Optional<CloneRequest> cloneRequest() {
+    return action.equals(CLONE) ? Optional.of(requestAs(CloneRequest.class)) : Optional.empty();
+  }
+
+  private String options(String format) {
+    return request.entrySet().stream()
+        .map(field -> format.formatted(shellWord(field.getKey()), shellWord(field.getValue())))
+        .collect(Collectors.joining());
+  }
+
+  /** Users paste the command into a shell, and an imported run can say anything. */
+  private static String shellWord(Object value) {
+    return String.valueOf(value).replaceAll("[^\\w.,-]", "_");
+  }
+
+  private <T> T requestAs(Class<T> type) {
+    try {
+      return Json.read(Json.bytes(request), type);
+    } catch (IOException e) {
+      throw new UncheckedIOException("The remedy is no valid request to " + action + " a run.", e);
+    }
+  }
+}

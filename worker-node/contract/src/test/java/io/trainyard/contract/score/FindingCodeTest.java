@@ -1,0 +1,13 @@
+package io.trainyard.contract.score;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class FindingCodeTest {
+  @Test
+  void errorsOfAnySizeKeepTheirDigits() {
+    assertThat(FindingCode.OVERFITTING_NUMBERS.with(Remedy.addData(), 0.00042, 12_000.0).text())
+        .contains("off by 0.00042 on them, but by 12,000 on others");
+  }
+}

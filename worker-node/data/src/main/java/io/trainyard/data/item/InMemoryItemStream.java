@@ -1,0 +1,57 @@
+package io.trainyard.data.item;
+
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+
+/** A pass over items that can be read in any order. Not thread-safe. */
+final class InMemoryItemStream implements ItemStream {
+  private final int items;
+  private final ObjIntConsumer<Batch> adder;
+  private final IntUnaryOperator order;
+  private int position;
+
+  private InMemoryItemStream(int items, ObjIntConsumer<Batch> adder, IntUnaryOperator order) {
+    this.items = items;
+    this.adder = adder;
+    this.order = order;
+  }
+
+  /** The adder adds the item with an index to a batch. */
+  static ItemStream inOrder(int items, ObjIntConsumer<Batch> adder) {
+    return new InMemoryItemStream(items, adder, IntUnaryOperator.identity());
+  }
+
+  static ItemStream shuffled(int items, ObjIntConsumer<Batch> adder, long seed, int epoch) {
+    int[] order = IntStream.range(0, items).toArray();
+    Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed, epoch)));
+    return new InMemoryItemStream(items, adder, position -> order[position]);
+  }
+
+  @Override
+  public boolean next(Batch batch) {
+    batch.clear();
+    while (position < items && !batch.isFull()) {
+      adder.accept(batch, order.applyAsInt(position));
+      position++;
+    }
+    return batch.items() > 0;
+  }
+
+  @Override
+  public long skip(long wanted) {
+    int skipped = (int) Math.min(wanted, items - position);
+    position += skipped;
+    return skipped;
+  }
+
+  @Override
+  public boolean rewind(long count) {
+    if (count > position) {
+      return false;
+    }
+    position -= (int) count;
+    return true;
+  }
+}

@@ -1,0 +1,61 @@
+package io.trainyard.data.item;
+
+import java.util.stream.IntStream;
+
+/**
+ * Which items of a stored dataset are not independent of each other: equal items, the rows of one
+ * patient, the rows of one moment. Immutable.
+ */
+public final class ItemGroups {
+  private final int[] groups;
+  private final int training;
+  private final int validation;
+  private final boolean byTime;
+
+  /**
+   * Copies the groups of a dataset with so many training and validation items.
+   *
+   * @param groups for the training, validation and test items in turn, a number from 0
+   * @param byTime whether the dataset is split by time; later groups then have higher numbers
+   */
+  public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
+    this.groups = groups.clone();
+    this.training = training;
+    this.validation = validation;
+    this.byTime = byTime;
+  }
+
+  /** For a dataset without groups: each item is its own. */
+  public static ItemGroups none(long training, long validation) {
+    return new ItemGroups(
+        new int[0], Math.toIntExact(training), Math.toIntExact(validation), false);
+  }
+
+  /** The same number for the items of one group, in whichever split they are. */
+  public int groupOf(Split split, long index) {
+    long before =
+        switch (split) {
+          case TRAINING -> 0;
+          case VALIDATION -> training;
+          case TEST -> training + validation;
+        };
+    return at(Math.toIntExact(before + index));
+  }
+
+  /**
+   * Whether the test items are the latest ones. Only they show how well a model predicts the
+   * future, because the network of a fold also learns from items that are later than the fold's.
+   */
+  public boolean byTime() {
+    return byTime;
+  }
+
+  /** The groups of the first items, counted through the training and validation split. */
+  int[] first(int items) {
+    return IntStream.range(0, items).map(this::at).toArray();
+  }
+
+  private int at(int position) {
+    return groups.length == 0 ? position : groups[position];
+  }
+}

@@ -1,0 +1,46 @@
+package io.trainyard.data.origin;
+
+import io.trainyard.data.item.CorruptChunkException;
+import java.nio.charset.StandardCharsets;
+
+/** The origins of consecutive items as lines in UTF-8. The array is not copied. */
+public final class OriginPage {
+  static final int MAX_BYTES = 1 << 20;
+
+  private final byte[] raw;
+  private final int[] starts;
+
+  /** Throws CorruptChunkException if the page is too large. */
+  public OriginPage(byte[] raw) {
+    if (raw.length > MAX_BYTES) {
+      throw new CorruptChunkException("a page of origins has " + raw.length + " bytes");
+    }
+    int lines = 0;
+    for (byte one : raw) {
+      lines += one == '\n' ? 1 : 0;
+    }
+    this.raw = raw;
+    this.starts = new int[lines + 1];
+    int line = 0;
+    for (int at = 0; at < raw.length; at++) {
+      if (raw[at] == '\n') {
+        starts[++line] = at + 1;
+      }
+    }
+  }
+
+  public int items() {
+    return starts.length - 1;
+  }
+
+  /** Throws CorruptChunkException if its line is no origin. */
+  public ItemOrigin get(int index) {
+    int length = starts[index + 1] - starts[index] - 1;
+    return ItemOrigin.parse(new String(raw, starts[index], length, StandardCharsets.UTF_8));
+  }
+
+  /** The live array. */
+  public byte[] raw() {
+    return raw;
+  }
+}

@@ -1,0 +1,72 @@
+package io.trainyard.data.split;
+
+import io.trainyard.data.item.SeedMixer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/** Groups of items as an array that names, for each item, the first item of its group. */
+public final class Groups {
+  private Groups() {}
+
+  /** Each item is its own group. */
+  public static int[] single(int items) {
+    return IntStream.range(0, items).toArray();
+  }
+
+  /** Items with the same key are a group. */
+  public static int[] byKey(long[] keys) {
+    int[] slots = new int[Integer.highestOneBit(3 * keys.length + 1)];
+    int[] groups = new int[keys.length];
+    for (int item = 0; item < keys.length; item++) {
+      int slot = (int) SeedMixer.mix(keys[item]) & (slots.length - 1);
+      while (slots[slot] != 0 && keys[slots[slot] - 1] != keys[item]) {
+        slot = (slot + 1) & (slots.length - 1);
+      }
+      if (slots[slot] == 0) {
+        slots[slot] = item + 1;
+      }
+      groups[item] = slots[slot] - 1;
+    }
+    return groups;
+  }
+
+  /** Items are a group if a chain of groups of either kind connects them. */
+  public static int[] joined(int[] some, int[] others) {
+    int[] groups = some.clone();
+    for (int item = 0; item < groups.length; item++) {
+      int one = root(groups, item);
+      int other = root(groups, others[item]);
+      groups[Math.max(one, other)] = Math.min(one, other);
+    }
+    Arrays.setAll(groups, item -> root(groups, item));
+    return groups;
+  }
+
+  /** The number of groups among the first items. */
+  public static int count(int[] groups, int items) {
+    return (int) IntStream.range(0, items).filter(item -> groups[item] == item).count();
+  }
+
+  /** The number of items of each group, at its first item; 0 at the others. */
+  public static int[] sizes(int[] groups) {
+    int[] sizes = new int[groups.length];
+    Arrays.stream(groups).forEach(group -> sizes[group]++);
+    return sizes;
+  }
+
+  /** For each value, a number below their count that rises with it; equal values share one. */
+  public static int[] ranks(double[] values) {
+    double[] sorted = values.clone();
+    Arrays.sort(sorted);
+    return Arrays.stream(values).mapToInt(value -> Arrays.binarySearch(sorted, value)).toArray();
+  }
+
+  private static int root(int[] parents, int item) {
+    int at = item;
+    while (parents[at] != at) {
+      parents[at] = parents[parents[at]];
+      at = parents[at];
+    }
+    return at;
+  }
+}

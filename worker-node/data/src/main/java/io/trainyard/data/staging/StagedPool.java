@@ -1,0 +1,88 @@
+package io.trainyard.data.staging;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.origin.OriginFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The staged items of an upload under one numbering: first those that are still to be split, then a
+ * given validation set, then a given test set. Thread-safe.
+ *
+ * @param parts the items of these three
+ * @param origins for each part
+ * @param numberLabel whether each item ends with its label, and all are of one class
+ */
+public record StagedPool(
+    List<StagedItems> parts, List<OriginFile> origins, List<String> classes, boolean numberLabel) {
+  public int size() {
+    return Math.addExact(firstTest(), items(2));
+  }
+
+  /** The number of items that are still to be split. */
+  public int unsplit() {
+    return items(0);
+  }
+
+  public boolean hasValidation() {
+    return items(1) > 0;
+  }
+
+  public boolean hasTest() {
+    return items(2) > 0;
+  }
+
+  /** The number of the first item of the given test set. */
+  public int firstTest() {
+    return Math.addExact(items(0), items(1));
+  }
+
+  public int label(int item) {
+    return parts.get(partOf(item)).label(indexOf(item));
+  }
+
+  /** The label if it is a number. */
+  public double number(int item) throws IOException {
+    return parts.get(partOf(item)).lastDouble(indexOf(item));
+  }
+
+  public ByteBuffer buffer() {
+    return ByteBuffer.allocate(parts.get(0).itemBytes());
+  }
+
+  /** Makes a {@link #buffer} hold an item without its label. */
+  public void readInputs(int item, ByteBuffer into) throws IOException {
+    parts.get(partOf(item)).read(indexOf(item), into.clear());
+    into.flip().limit(into.limit() - (numberLabel ? Double.BYTES : 0));
+  }
+
+  public ItemOrigin origin(int item) throws IOException {
+    return origins.get(partOf(item)).get(indexOf(item));
+  }
+
+  /** The number of items of each class if the items are split like this. */
+  public ClassCounts balance(SplitAssignment splits) {
+    long[] training = new long[classes.size()];
+    long[] test = new long[classes.size()];
+    for (int item = 0; item < size(); item++) {
+      boolean tested = item < unsplit() ? splits.splitOf(item) == Split.TEST : item >= firstTest();
+      (tested ? test : training)[label(item)]++;
+    }
+    return new ClassCounts(classes, training, test);
+  }
+
+  private int items(int part) {
+    return (int) parts.get(part).items();
+  }
+
+  private int partOf(int item) {
+    return item < unsplit() ? 0 : item < firstTest() ? 1 : 2;
+  }
+
+  private int indexOf(int item) {
+    return item < unsplit() ? item : item < firstTest() ? item - unsplit() : item - firstTest();
+  }
+}

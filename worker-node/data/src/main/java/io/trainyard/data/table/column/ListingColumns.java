@@ -1,0 +1,58 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.data.table.file.TableLayout;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a table that only lists items, such as pictures, with their labels. */
+public final class ListingColumns {
+  private final TableLayout layout;
+  private final List<ColumnProfile> profiles;
+  private final ColumnTypeDetection rules;
+
+  public ListingColumns(TableLayout layout, List<ColumnProfile> profiles) {
+    this.layout = layout;
+    this.profiles = profiles;
+    this.rules =
+        new ColumnTypeDetection(ColumnDetection.suggestDecimalComma(layout, profiles), null);
+  }
+
+  /** The names of the columns with numbers that are neither ids nor constant. */
+  public List<String> numbers() {
+    return IntStream.range(0, profiles.size())
+        .mapToObj(this::column)
+        .filter(column -> column.use() == ColumnUse.NUMBER)
+        .filter(
+            column ->
+                UninformativeColumns.reason(
+                        column, layout.header(), !layout.unnamed().get(column.index()))
+                    == null)
+        .map(TableColumn::name)
+        .toList();
+  }
+
+  /**
+   * Returns a column as the label.
+   *
+   * @param kind null for what the cells suggest
+   */
+  public TableColumn label(String name, @Nullable LabelKind kind) {
+    TableColumn column = column(layout.names().indexOf(name));
+    // Unlike rows, a few pictures are enough for a class.
+    boolean repeated = column.profile().values() >= 2L * column.profile().texts().size();
+    boolean codes =
+        kind == null
+            && repeated
+            && !column.profile().hasManyTexts()
+            && column.use() == ColumnUse.NUMBER
+            && NumberLabelDetection.hasCodes(column, repeated);
+    return NumberLabelDetection.asLabel(column, codes ? LabelKind.CLASSES : kind);
+  }
+
+  private TableColumn column(int index) {
+    return rules.understand(index, layout.names().get(index), profiles.get(index), null);
+  }
+}

@@ -1,0 +1,176 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the label of a table is classes or a number. */
+final class NumberLabelDetection {
+  /** So many different numbers are always classes. */
+  private static final int ALWAYS_CLASSES = 5;
+
+  /** So many are classes if they repeat. */
+  private static final int FEW = 20;
+
+  static final String DATES =
+      "Column %s has dates or times: to predict them, write them as numbers, such as days or minutes.";
+
+  private static final String MIXED_UNITS =
+      "Column %s has numbers in different units: write them as plain numbers in one unit.";
+
+  /** Last words in the names of quantities that people often predict. */
+  private static final Set<String> QUANTITY_NAMES =
+      Set.of(
+          "price",
+          "cost",
+          "costs",
+          "charges",
+          "rent",
+          "salary",
+          "wage",
+          "sales",
+          "revenue",
+          "profit",
+          "demand",
+          "consumption",
+          "strength",
+          "yield",
+          "count",
+          "quantity",
+          "preis",
+          "kosten",
+          "miete",
+          "gehalt",
+          "umsatz",
+          "verbrauch",
+          "prix",
+          "precio",
+          "preço",
+          "prezzo",
+          "cena",
+          "цена",
+          "价格",
+          "価格",
+          "가격");
+
+  /** Such as 12, $250k or 1.5 kg. */
+  private static final Pattern AMOUNT = Pattern.compile("[-+\\p{Sc} ]*+\\d[\\d.,' ]*+\\D{0,4}");
+
+  private NumberLabelDetection() {}
+
+  /**
+   * Returns the column as the label. Throws INVALID_DATASET if it cannot be one.
+   *
+   * @param asked null for what the cells suggest
+   */
+  static TableColumn asLabel(TableColumn column, @Nullable LabelKind asked) {
+    if (asked == LabelKind.NUMBER || (asked == null && isNumber(column))) {
+      check(column);
+      return column.asNumberLabel();
+    }
+    return column.asClass();
+  }
+
+  /** Whether the column is a number, and its name ends with a word such as price. */
+  static boolean isNamedQuantity(TableColumn column) {
+    return hasQuantityName(column) && isNumber(column);
+  }
+
+  private static boolean hasQuantityName(TableColumn column) {
+    List<String> words = UninformativeColumns.words(column.name());
+    return !words.isEmpty() && QUANTITY_NAMES.contains(words.get(words.size() - 1));
+  }
+
+  /** Whether a label that is read as classes may well be meant as a number. */
+  static boolean mayBeQuantity(TableColumn label) {
+    ColumnProfile profile = label.profile();
+    int different = profile.texts().size();
+    boolean likely =
+        hasQuantityName(label)
+            ? different > 2
+            : different > (profile.numbers().range(false).isWhole() ? FEW : ALWAYS_CLASSES);
+    return likely
+        && profile.areMost(profile.numbers().count())
+        && !profile.hasMixedUnits()
+        && !ClassColumn.hasClassName(label)
+        && !UninformativeColumns.isIdName(label.name());
+  }
+
+  /** Throws INVALID_DATASET for many different numbers that cannot be read as one quantity. */
+  static void checkReadable(TableColumn column) {
+    ColumnProfile profile = column.profile();
+    WordCounts texts = profile.texts();
+    boolean numbers =
+        3
+                * IntStream.range(0, texts.size())
+                    .filter(i -> AMOUNT.matcher(texts.word(i)).matches())
+                    .count()
+            >= Math.max(1, texts.size());
+    boolean many =
+        profile.hasManyTexts()
+            || (profile.texts().size() > FEW
+                && profile.values()
+                    < (long) ClassColumn.MIN_ROWS_OF_NUMBER * profile.texts().size());
+    if (column.use() == ColumnUse.CATEGORY && numbers && many) {
+      throw DatasetErrors.invalidOption(
+          "predict",
+          profile.hasMixedUnits() || profile.numbers().count() == 0
+              ? MIXED_UNITS.formatted(column.name())
+              : ("Column %s mixes numbers and words: set the option predict (--predict) to number to"
+                      + " leave out the rows with words, or to classes.")
+                  .formatted(column.name()));
+    }
+  }
+
+  static boolean isNumber(TableColumn column) {
+    if (column.use() != ColumnUse.NUMBER) {
+      return false;
+    }
+    if (ClassColumn.isQuantity(column)) {
+      return true;
+    }
+    int different = column.profile().texts().size();
+    boolean repeated = column.profile().values() >= 2L * different;
+    return different > (repeated ? FEW : ALWAYS_CLASSES) && !hasCodes(column, repeated);
+  }
+
+  /** Whether the numbers stand for classes: the name says so, or they count from 0 or 1. */
+  static boolean hasCodes(TableColumn column, boolean repeated) {
+    NumberProfile range = column.range();
+    boolean named =
+        ClassColumn.hasClassName(column) || UninformativeColumns.isIdName(column.name());
+    boolean counted =
+        (range.lowest() == 0 || range.lowest() == 1)
+            && range.highest() <= column.profile().texts().size();
+    return range.isWhole() && ((named && repeated) || (counted && !hasQuantityName(column)));
+  }
+
+  private static void check(TableColumn column) {
+    if (column.use() != ColumnUse.NUMBER) {
+      String fault =
+          column.use() == ColumnUse.DATE
+              ? DATES
+              : column.profile().hasMixedUnits()
+                  ? MIXED_UNITS
+                  : "Column %s does not have numbers, so it cannot be predicted as a number.";
+      throw DatasetErrors.invalidOption(
+          "predict", String.format(Locale.ROOT, fault, column.name()));
+    }
+    if (column.range().width() == 0) {
+      String only = Words.printable(column.lowest());
+      throw DatasetErrors.invalidOption(
+              "label",
+              "Column %s has one value only, %s, so there is nothing to learn."
+                  .formatted(column.name(), only))
+          .withReason(ReasonCode.ONE_CLASS, only);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.trainyard.data.table.leak;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.item.GroupMembers;
+import io.trainyard.data.split.Groups;
+import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.TableColumn;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Finds columns that determine the label alone. With the rows sorted by such a column, neighbours
+ * have the same class, or numbers of nearly the same rank.
+ */
+final class GivenAwayLabel {
+  /** Of the differences between any two rows. For two classes, this is over 99 % right. */
+  private static final double MAX_FOR_CLASSES = 0.03;
+
+  /** This is a rank correlation of 0.995. */
+  private static final double MAX_FOR_NUMBERS = 0.01;
+
+  /**
+   * So many differences must be expected before their lack means anything; more for many columns.
+   */
+  private static final int MIN_EXPECTED = 10;
+
+  private static final int MAX_WARNINGS = 3;
+
+  private final RowSample sample;
+  private final boolean number;
+  private final int[] ranks;
+  private final int classes;
+  private final double unequalShare;
+  private final double usualDifference;
+
+  GivenAwayLabel(RowSample sample, boolean number) {
+    this.sample = sample;
+    this.number = number;
+    this.ranks = Groups.ranks(sample.labels());
+    int[] sizes = Groups.sizes(ranks);
+    double rows = sample.rows();
+    double mean = Arrays.stream(ranks).average().orElse(0);
+    this.classes = (int) Arrays.stream(sizes).filter(size -> size > 0).count();
+    this.unequalShare =
+        1 - Arrays.stream(sizes).mapToDouble(size -> size / rows * size / rows).sum();
+    this.usualDifference =
+        number
+            ? 2
+                * Arrays.stream(ranks).mapToDouble(rank -> (rank - mean) * (rank - mean)).sum()
+                / rows
+            : unequalShare;
+  }
+
+  /** Says nothing if no other column would be left: then the task is merely easy. */
+  List<DataWarning> warnings(TableScan table, List<TableColumn> inputs, List<String> classNames) {
+    int[] found =
+        IntStream.range(0, inputs.size())
+            .filter(input -> givesAway(sample.inputs()[input], inputs.get(input).syntax() != null))
+            .toArray();
+    boolean others =
+        found.length < inputs.size() || table.columns().stream().anyMatch(TableColumn::text);
+    return Arrays.stream(found)
+        .limit(others ? MAX_WARNINGS : 0)
+        .mapToObj(input -> warning(table, inputs.get(input), sample.inputs()[input], classNames))
+        .toList();
+  }
+
+  private boolean givesAway(double[] values, boolean ordered) {
+    int[] blocks = Groups.ranks(values);
+    GroupMembers sorted = new GroupMembers(blocks);
+    double differences = 0;
+    int compared = 0;
+    int borders = 0;
+    for (int position = 1; position < values.length; position++) {
+      int one = sorted.itemAt(position - 1);
+      int other = sorted.itemAt(position);
+      boolean same = blocks[one] == blocks[other];
+      // A value that several rows have speaks for itself, whatever label the next value has.
+      if (same || sorted.size(blocks[one]) == 1 || sorted.size(blocks[other]) == 1) {
+        double difference = ranks[one] - ranks[other];
+        differences += number ? difference * difference : Math.abs(Math.signum(difference));
+        borders += !number && ordered && !same && difference != 0 ? 1 : 0;
+        compared++;
+      }
+    }
+    // Ranges of a number need a border between each two classes.
+    int excused = Math.min(borders, classes - 1);
+    double expected = MIN_EXPECTED + Math.log(sample.inputs().length) / Math.log(2) + 2 * excused;
+    return compared * unequalShare >= expected
+        && differences - excused
+            <= (number ? MAX_FOR_NUMBERS : MAX_FOR_CLASSES) * compared * usualDifference;
+  }
+
+  private DataWarning warning(
+      TableScan table, TableColumn column, double[] values, List<String> classNames) {
+    int row =
+        IntStream.range(0, values.length)
+            .filter(i -> !Double.isNaN(values[i]))
+            .findFirst()
+            .orElse(0);
+    double label = sample.labels()[row];
+    return DataWarning.of(
+        ImportNote.LABEL_GIVEN_AWAY,
+        table.without(column),
+        Words.printable(column.name()),
+        Words.printable(text(column, values[row])),
+        number ? ValueText.of(label, null) : classNames.get((int) label),
+        TableScan.inCommand(column) + "=left-out");
+  }
+
+  private static String text(TableColumn column, double value) {
+    if (Double.isNaN(value) || (column.syntax() == null && value < 0)) {
+      return "?";
+    }
+    if (column.syntax() == NumericColumnFormat.YES_NO) {
+      return value > 0 ? "yes" : "no";
+    }
+    return column.syntax() == null
+        ? column.words().names().get((int) value)
+        : ValueText.of(value, column.syntax());
+  }
+}

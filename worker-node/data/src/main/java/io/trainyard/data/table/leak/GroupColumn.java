@@ -1,0 +1,116 @@
+package io.trainyard.data.table.leak;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.IdName;
+import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The column whose equal cells keep rows in one split.
+ *
+ * @param column null if no column does
+ * @param warnings about repeated ids that the user has not decided on
+ */
+record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
+  static final GroupColumn NONE = new GroupColumn(null, List.of());
+
+  private static final int MAX_CANDIDATES = 6;
+
+  /** Throws INVALID_DATASET if the user named a column that cannot have the groups. */
+  static GroupColumn of(TableScan table) throws IOException {
+    String asked = table.options().group();
+    if (asked != null) {
+      return asked.equals(UploadOptions.NO_GROUP)
+          ? NONE
+          : new GroupColumn(named(table, asked), List.of());
+    }
+    return table.options().split() != null
+        ? NONE
+        : read(table).stream()
+            .filter(ids -> ids.verdict() != RepeatedIds.Verdict.NONE)
+            .min(Comparator.comparing(RepeatedIds::verdict))
+            .map(ids -> detected(table, ids))
+            .orElse(NONE);
+  }
+
+  /** The columns without this one as an input, because new rows have other ids. */
+  List<TableColumn> leftOutOf(TableScan table) {
+    return table.columns().stream()
+        .map(one -> one.equals(column) && isDispensable(table, one) ? leftOut(one) : one)
+        .toList();
+  }
+
+  private static boolean isDispensable(TableScan table, TableColumn column) {
+    return !TableScan.isLeftOutByUser(column)
+        && !table.isAskedInput(column)
+        && !column.text()
+        && table.columns().stream().anyMatch(other -> other.isInput() && !other.equals(column));
+  }
+
+  private static TableColumn leftOut(TableColumn column) {
+    return column.leftOut(ImportNote.COLUMN_GROUPS.sentence());
+  }
+
+  private static TableColumn named(TableScan table, String name) {
+    int index = ColumnDetection.find(table.layout(), "group", name);
+    return table.columns().stream()
+        .filter(column -> column.index() == index && column.use() != ColumnUse.CLASS)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                DatasetErrors.invalidOption(
+                    "group",
+                    "Column %s is the label or is empty, so it cannot have the groups."
+                        .formatted(Words.printable(name))));
+  }
+
+  private static List<RepeatedIds> read(TableScan table) throws IOException {
+    List<RepeatedIds> candidates =
+        table.columns().stream()
+            .filter(RepeatedIds::mayHaveIds)
+            .sorted(Comparator.comparing(column -> IdName.of(column.name())))
+            .limit(MAX_CANDIDATES)
+            .map(column -> new RepeatedIds(column, table))
+            .toList();
+    if (!candidates.isEmpty()) {
+      try (DataRows rows = table.rows().open()) {
+        for (Row row = new Row(); rows.read(row); ) {
+          double label = table.label().applyAsDouble(row);
+          for (int i = 0; i < candidates.size() && !Double.isNaN(label); i++) {
+            candidates.get(i).add(row, label);
+          }
+        }
+      }
+    }
+    return candidates;
+  }
+
+  private static GroupColumn detected(TableScan table, RepeatedIds ids) {
+    TableColumn column = ids.column();
+    String name = Words.printable(column.name());
+    if (ids.verdict() != RepeatedIds.Verdict.PERHAPS
+        && (!column.isInput() || isDispensable(table, column))) {
+      Map<String, String> none = Map.of("group", UploadOptions.NO_GROUP);
+      return new GroupColumn(
+          column, List.of(DataWarning.of(ImportNote.IDS_GROUPED, none, name, ids.example())));
+    }
+    String word = TableScan.inCommand(column);
+    return new GroupColumn(
+        null,
+        List.of(
+            DataWarning.of(
+                ImportNote.IDS_APART, Map.of("group", word), name, ids.example(), word)));
+  }
+}

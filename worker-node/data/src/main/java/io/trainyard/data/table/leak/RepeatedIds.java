@@ -1,0 +1,157 @@
+package io.trainyard.data.table.leak;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.data.item.SeedMixer;
+import io.trainyard.data.table.cell.GapWords;
+import io.trainyard.data.table.column.ColumnPreviews;
+import io.trainyard.data.table.column.IdName;
+import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.Row;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * Judges by a sample of its cells whether a column has ids that tie rows together. The ids of
+ * individuals always do; others only if the rows of an id agree in their label. Not thread-safe.
+ */
+final class RepeatedIds {
+  /** How sure it is that rows belong together; the surest first. */
+  enum Verdict {
+    INDIVIDUALS,
+    IDS,
+    PERHAPS,
+    NONE
+  }
+
+  private static final int SAMPLED_ROWS = 50_000;
+  private static final int MIN_INDIVIDUALS = 10;
+  private static final int MIN_IDS = 20;
+
+  /** Of the rows of individuals, one in so many must repeat an id. */
+  private static final int RARE = 50;
+
+  /** So many differences must be expected before their lack means anything. */
+  private static final int MIN_EXPECTED = 10;
+
+  private static final double LOOSE = 0.5;
+  private static final double TIGHT = 0.1;
+
+  private final TableColumn column;
+  private final IdName name;
+  private final boolean many;
+  private final boolean numberLabel;
+  private final long step;
+  private final SplittableRandom random = new SplittableRandom(0);
+  private final Map<Long, Double> firstLabels = new HashMap<>();
+  private final double[] labels = new double[2 * SAMPLED_ROWS];
+  private int rows;
+  private int codes;
+  private double differences;
+  private String example = "";
+
+  RepeatedIds(TableColumn column, TableScan table) {
+    this.column = column;
+    this.name = IdName.of(column.name());
+    this.many = ColumnPreviews.of(column).distinct() >= ColumnPreview.MAX_COUNTED;
+    this.numberLabel = table.labelColumn().isNumberLabel();
+    this.step = 1 + table.rowCount() / SAMPLED_ROWS;
+  }
+
+  /** Whether it is worth reading the column. */
+  static boolean mayHaveIds(TableColumn column) {
+    if (column.text() || column.use() == ColumnUse.CLASS || column.use() == ColumnUse.DATE) {
+      return false;
+    }
+    int distinct = ColumnPreviews.of(column).distinct();
+    return IdName.of(column.name()) == IdName.OTHER
+        ? column.syntax() == null && distinct >= MIN_IDS
+        : distinct >= MIN_INDIVIDUALS;
+  }
+
+  /** The same for cells that differ only in letter case and outer blanks; 0 for a gap. */
+  static long key(CharSequence cell) {
+    String id = cell.toString().strip().toLowerCase(Locale.ROOT);
+    long key = 0;
+    for (int i = 0; i < id.length(); i++) {
+      key = SeedMixer.mix(key ^ id.charAt(i));
+    }
+    return id.isEmpty() || GapWords.isCertain(id) ? 0 : key;
+  }
+
+  /** Of many ids, some are taken with all their rows: a sample of rows would miss the repeats. */
+  void add(Row row, double label) {
+    CharSequence cell = row.cell(column.index());
+    long key = key(cell);
+    boolean sampled = (many ? Math.floorMod(key, step) : random.nextLong(step)) == 0;
+    if (key == 0 || !sampled || rows == labels.length) {
+      return;
+    }
+    labels[rows++] = label;
+    codes += isCode(cell) ? 1 : 0;
+    Double first = firstLabels.putIfAbsent(key, label);
+    if (first != null) {
+      differences += difference(first, label);
+      example = example.isEmpty() ? Words.printable(cell.toString().strip()) : example;
+    }
+  }
+
+  TableColumn column() {
+    return column;
+  }
+
+  /** An id that is repeated. */
+  String example() {
+    return example;
+  }
+
+  Verdict verdict() {
+    int ids = firstLabels.size();
+    int repeats = rows - ids;
+    boolean coded = 10 * codes >= 9 * rows;
+    boolean individuals = name == IdName.ID_OF_INDIVIDUAL || (name == IdName.INDIVIDUAL && coded);
+    if (individuals && ids >= MIN_INDIVIDUALS && repeats * RARE >= rows) {
+      return Verdict.INDIVIDUALS;
+    }
+    if (name != IdName.OTHER) {
+      boolean enough =
+          ids >= (name == IdName.ID ? MIN_IDS : MIN_INDIVIDUALS) && 5 * repeats >= rows;
+      if (!enough || !labelsDifferAtMost(LOOSE)) {
+        return Verdict.NONE;
+      }
+      // The id of a shop or a product may be just what the model should learn from.
+      return labelsDifferAtMost(TIGHT) ? Verdict.IDS : Verdict.PERHAPS;
+    }
+    if (ids < MIN_IDS || 2 * repeats < rows || !labelsDifferAtMost(TIGHT)) {
+      return Verdict.NONE;
+    }
+    return coded ? Verdict.IDS : Verdict.PERHAPS;
+  }
+
+  /** Compares how much labels differ within an id with how much those of any two rows do. */
+  private boolean labelsDifferAtMost(double share) {
+    SplittableRandom partners = new SplittableRandom(0);
+    double anyTwo = 0;
+    double unequal = 0;
+    for (int row = 0; row < rows; row++) {
+      double difference = difference(labels[row], labels[partners.nextInt(rows)]);
+      anyTwo += difference;
+      unequal += Math.signum(difference);
+    }
+    double repeated = 1 - (double) firstLabels.size() / rows;
+    return unequal * repeated >= MIN_EXPECTED && differences <= share * anyTwo * repeated;
+  }
+
+  private double difference(double label, double other) {
+    return numberLabel ? Math.abs(label - other) : label == other ? 0 : 1;
+  }
+
+  /** Such as 17 or P-017, but not 1.5 or a sentence. */
+  private static boolean isCode(CharSequence cell) {
+    return cell.chars().anyMatch(Character::isDigit)
+        && cell.toString().strip().chars().noneMatch(c -> c == '.' || c == ',' || c == ' ');
+  }
+}

@@ -1,0 +1,195 @@
+package io.trainyard.data.table.leak;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.item.GroupMembers;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.split.Groups;
+import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.staging.Arrangement;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.StagedGroups;
+import io.trainyard.data.staging.StagedPool;
+import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.Row;
+import io.trainyard.data.table.file.TableLayout;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses the splits of a table and warns of leaks. It examines the table before its rows are
+ * staged, records them while they are, and then arranges them. Blocking; not thread-safe.
+ */
+public final class TableArrangement {
+  private static final int MIN_GROUPS = 3;
+
+  private final TableScan table;
+  private final GroupColumn group;
+  private final List<TableColumn> columns;
+  private final boolean byTime;
+  private final RowRecorder recorder;
+  private final List<DataWarning> warnings = new ArrayList<>();
+
+  /** Throws INVALID_DATASET if the options for groups and splits do not fit the table. */
+  public TableArrangement(TableScan table, boolean withTest) throws IOException {
+    this.table = table;
+    this.byTime = table.options().split() == SplitKind.TIME;
+    boolean compared = isCompared(table.rowCount());
+    this.group = compared ? GroupColumn.of(table) : GroupColumn.NONE;
+    this.columns = group.leftOutOf(table);
+    boolean open = compared && !withTest && table.options().split() == null;
+    Optional<TimeColumn> time = byTime || open ? TimeColumn.of(table) : Optional.empty();
+    this.recorder =
+        new RowRecorder(table.layout(), columns, group.column(), byTime ? time.orElse(null) : null);
+    warnings.addAll(group.warnings());
+    if (byTime) {
+      warnings.add(
+          time.map(found -> Words.printable(found.column().name()))
+              .map(name -> DataWarning.of(ImportNote.SPLIT_BY_COLUMN, Map.of(), name))
+              .orElse(DataWarning.of(ImportNote.SPLIT_BY_ORDER, Map.of())));
+    } else {
+      time.flatMap(TimeColumn::warning).ifPresent(warnings::add);
+    }
+  }
+
+  /** The columns of the table; the one with the groups is left out. */
+  public List<TableColumn> columns() {
+    return columns;
+  }
+
+  /**
+   * Returns the function that must see each staged row of a file, the training table's first.
+   *
+   * @param file its name in the origins
+   */
+  public Function<Row, ItemOrigin> recorder(TableLayout layout, String file) {
+    return recorder.in(layout, file);
+  }
+
+  /** Call it once. Throws INVALID_DATASET if there are too few groups or times for the splits. */
+  public Arrangement arrange(ItemStaging staging, SplitChoice choice, List<TableColumn> inputs)
+      throws IOException {
+    StagedPool pool = choice.pool();
+    if (!isCompared(pool.size())) {
+      warnings.add(
+          DataWarning.of(ImportNote.TOO_MANY_TO_COMPARE, Map.of(), SplitChoice.MAX_COMPARED));
+      warnOfColumns(pool, inputs, row -> true);
+      return arrangement(pool, choice.oneByOne(), Optional.empty());
+    }
+    int[] related = related(choice, inputs.size());
+    // Rows of one group would show that any column determines the label.
+    warnOfColumns(pool, inputs, row -> related[row] == row);
+    int[] groups = byTime ? moments(related, recorder.times()) : related;
+    SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
+    checkSplits(pool, groups, splits);
+    boolean single = !byTime && Groups.count(groups, groups.length) == groups.length;
+    return arrangement(
+        pool, splits, single ? Optional.empty() : Optional.of(staging.keep(groups, byTime)));
+  }
+
+  private Arrangement arrangement(
+      StagedPool pool, SplitAssignment splits, Optional<StagedGroups> groups) {
+    return new Arrangement(splits, groups, pool.origins(), recorder.columns(), warnings);
+  }
+
+  private boolean isCompared(long rows) {
+    String asked = table.options().group();
+    if (rows > SplitChoice.MAX_COMPARED
+        && (byTime || (asked != null && !asked.equals(UploadOptions.NO_GROUP)))) {
+      throw DatasetErrors.invalidOption(
+          option(),
+          "At most %d rows can be split by groups or by time. Split the table yourself, and add one part as the test set."
+              .formatted(SplitChoice.MAX_COMPARED));
+    }
+    return rows <= SplitChoice.MAX_COMPARED;
+  }
+
+  private String option() {
+    return byTime ? "split" : "group";
+  }
+
+  private int[] related(SplitChoice choice, int inputs) throws IOException {
+    EqualRows equal = EqualRows.of(table, choice, inputs);
+    warnings.addAll(equal.warnings());
+    TableColumn column = group.column();
+    if (column == null) {
+      return equal.copies() || !byTime ? equal.groups() : Groups.single(choice.pool().size());
+    }
+    int[] ids = recorder.groups();
+    warnOfTestedIds(choice.pool(), column, ids);
+    int[] joined = equal.copies() ? Groups.joined(ids, equal.groups()) : ids;
+    // A row that many ids have, such as one of zeros, would chain them all together.
+    return 2 * Groups.count(joined, ids.length) >= Groups.count(ids, ids.length) ? joined : ids;
+  }
+
+  private void warnOfTestedIds(StagedPool pool, TableColumn column, int[] ids) throws IOException {
+    int[] known =
+        IntStream.range(pool.firstTest(), pool.size())
+            .filter(row -> ids[row] < pool.firstTest())
+            .toArray();
+    if (known.length > 0) {
+      ItemOrigin example = pool.origin(known[0]);
+      warnings.removeAll(group.warnings());
+      warnings.add(
+          DataWarning.of(
+              ImportNote.IDS_TESTED,
+              Map.of(),
+              known.length,
+              pool.size() - pool.firstTest(),
+              Words.printable(column.name()),
+              Words.printable(example.file()) + ":" + example.line()));
+    }
+  }
+
+  private void warnOfColumns(StagedPool pool, List<TableColumn> inputs, IntPredicate rows)
+      throws IOException {
+    RowSample sample = RowSample.of(pool, inputs.size(), rows);
+    warnings.addAll(
+        new GivenAwayLabel(sample, pool.numberLabel()).warnings(table, inputs, pool.classes()));
+  }
+
+  /** A group has the time of its earliest row. Rows without a time come before all others. */
+  private static int[] moments(int[] groups, double[] times) {
+    double[] earliest = times.clone();
+    for (int row = 0; row < groups.length; row++) {
+      if (times[row] < earliest[groups[row]] || Double.isNaN(earliest[groups[row]])) {
+        earliest[groups[row]] = times[row];
+      }
+    }
+    return Groups.ranks(
+        Arrays.stream(groups)
+            .mapToDouble(group -> Double.isNaN(earliest[group]) ? group - 0x1p52 : earliest[group])
+            .toArray());
+  }
+
+  private void checkSplits(StagedPool pool, int[] groups, SplitAssignment splits) {
+    if (!byTime && group.column() == null) {
+      return;
+    }
+    long different = new GroupMembers(Arrays.copyOf(groups, pool.unsplit())).groups().count();
+    if (different < MIN_GROUPS || (!pool.hasTest() && splits.size(Split.TEST) == 0)) {
+      throw DatasetErrors.invalidOption(
+          option(),
+          byTime
+              ? "The rows have too few different times for training, validation and test data."
+              : "The rows have too few groups for training, validation and test data. Choose another column, or none (--group none).");
+    }
+    if (!pool.numberLabel()) {
+      DatasetCheck.checkSplit(pool.balance(splits)).ifPresent(warnings::add);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.trainyard.data.table.leak;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A column of dates or of Unix timestamps, and whether the rows follow it. Not thread-safe. */
+final class TimeColumn {
+  private static final int MAX_CANDIDATES = 10;
+  private static final int MIN_STEPS = 20;
+
+  /** One step in so many may go back, as where the days of the next shop begin. */
+  private static final int RARE = 50;
+
+  /** A smaller number in a column such as "time" is a duration. */
+  private static final double FIRST_TIMESTAMP = 5e8;
+
+  private static final Pattern TIMESTAMP_NAME = Pattern.compile("(?i).*(time|date|epoch).*|ts");
+
+  private final TableColumn column;
+  private final CellParser parser;
+  private double earliest = Double.POSITIVE_INFINITY;
+  private double latest = Double.NEGATIVE_INFINITY;
+  private double last = Double.NaN;
+  private long forward;
+  private long back;
+
+  private TimeColumn(TableColumn column) {
+    this.column = column;
+    this.parser = CellParser.of(Objects.requireNonNull(column.syntax()));
+  }
+
+  /** The first column that the rows follow, or else the first that the user has not left out. */
+  static Optional<TimeColumn> of(TableScan table) throws IOException {
+    List<TimeColumn> candidates =
+        table.columns().stream()
+            .filter(column -> hasDates(column) || mayHaveTimestamps(column))
+            .limit(MAX_CANDIDATES)
+            .map(TimeColumn::new)
+            .toList();
+    if (!candidates.isEmpty()) {
+      try (DataRows rows = table.rows().open()) {
+        for (Row row = new Row(); rows.read(row); ) {
+          for (TimeColumn candidate : candidates) {
+            candidate.add(candidate.parse(row.cell(candidate.column.index())));
+          }
+        }
+      }
+    }
+    return candidates.stream()
+        .filter(TimeColumn::hasTimes)
+        .filter(time -> time.isOrdered() || !TableScan.isLeftOutByUser(time.column))
+        .min(Comparator.comparing(time -> !time.isOrdered()));
+  }
+
+  TableColumn column() {
+    return column;
+  }
+
+  /** NaN for a gap. */
+  double parse(CharSequence cell) {
+    return parser.parse(cell);
+  }
+
+  /** Proposes a split by time if the rows are ordered. */
+  Optional<DataWarning> warning() {
+    return isOrdered()
+        ? Optional.of(
+            DataWarning.of(
+                ImportNote.ORDERED_IN_TIME,
+                Map.of("split", SplitKind.TIME.word()),
+                Words.printable(column.name()),
+                ValueText.of(forward > back ? earliest : latest, column.syntax()),
+                ValueText.of(forward > back ? latest : earliest, column.syntax())))
+        : Optional.empty();
+  }
+
+  private static boolean hasDates(TableColumn column) {
+    NumericColumnFormat syntax = column.syntax();
+    return column.use() != ColumnUse.CLASS
+        && (syntax == NumericColumnFormat.DATE_YEAR_FIRST
+            || syntax == NumericColumnFormat.DATE_DAY_FIRST
+            || syntax == NumericColumnFormat.DATE_MONTH_FIRST);
+  }
+
+  private static boolean mayHaveTimestamps(TableColumn column) {
+    NumericColumnFormat syntax = column.syntax();
+    return column.use() != ColumnUse.CLASS
+        && (syntax == NumericColumnFormat.DECIMAL_POINT
+            || syntax == NumericColumnFormat.DECIMAL_COMMA)
+        && TIMESTAMP_NAME.matcher(column.name()).matches();
+  }
+
+  private void add(double time) {
+    if (!Double.isNaN(time)) {
+      forward += time > last ? 1 : 0;
+      back += time < last ? 1 : 0;
+      earliest = Math.min(earliest, time);
+      latest = Math.max(latest, time);
+      last = time;
+    }
+  }
+
+  private boolean hasTimes() {
+    return earliest < latest && (hasDates(column) || earliest >= FIRST_TIMESTAMP);
+  }
+
+  private boolean isOrdered() {
+    return forward + back >= MIN_STEPS && RARE * Math.min(forward, back) <= forward + back;
+  }
+}

@@ -1,0 +1,87 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.model.Network;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Assesses a model after its training. Blocking; uses the networks, so it runs on their thread. */
+public final class Assessor {
+
+  private static final int MOST_POINTS = 500;
+  private static final int FEWEST_LEARNED = 100;
+  private static final int ENOUGH_LEARNED = 500;
+  private static final int MOST_LEARNED = 20_000;
+
+  private Assessor() {}
+
+  /** Empty if no item was held out that could give an estimate. It has positions, never items. */
+  public static Optional<Assessment> assess(FinishedTraining training, ValidationCurve curve)
+      throws IOException {
+    NetworkAnswers networks = new NetworkAnswers(training);
+    List<JudgedAnswer> heldOut =
+        training.heldOut().stream()
+            .map(
+                held ->
+                    JudgedAnswer.of(
+                        training.provenance(),
+                        new Position(held.split(), held.index()),
+                        held.label(),
+                        held.answer()))
+            .toList();
+    Optional<Verdict> verdict = Verdict.of(training, heldOut, AveragingGain.of(training, networks));
+    return verdict.isEmpty()
+        ? Optional.empty()
+        : Optional.of(explain(training, networks, heldOut, verdict.get(), curve));
+  }
+
+  private static Assessment explain(
+      FinishedTraining training,
+      NetworkAnswers networks,
+      List<JudgedAnswer> heldOut,
+      Verdict verdict,
+      ValidationCurve curve)
+      throws IOException {
+    boolean trainingHeldOut =
+        heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
+    List<JudgedAnswer> learned =
+        learned(training, networks, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
+    List<JudgedAnswer> worst = Mistakes.worst(heldOut);
+    // Without folds, the only sign of a wrong training label is that the network has not taken it
+    // on.
+    List<JudgedAnswer> doubtful =
+        ClassCentres.reorder(
+            training,
+            Mistakes.doubtful(
+                trainingHeldOut
+                    ? heldOut
+                    : Stream.concat(heldOut.stream(), learned.stream()).toList()));
+    ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
+    List<String> names = training.provenance().labels();
+    return new Assessment(
+        verdict.estimate(),
+        new Findings(training, verdict, learned, curve).list(),
+        verdict.classFigures(names),
+        Thresholds.curve(verdict.classes(), names),
+        verdict.points(MOST_POINTS),
+        ColumnPermutation.of(training, networks),
+        describer.describe(worst),
+        describer.describe(doubtful),
+        List.of());
+  }
+
+  /** The model's answers for some of its training items. */
+  private static List<JudgedAnswer> learned(
+      FinishedTraining training, NetworkAnswers networks, int most) throws IOException {
+    List<Network> all = training.model().networks();
+    long count = Math.max(FEWEST_LEARNED, Math.min(most, training.passes() / 2 / all.size()));
+    List<JudgedAnswer> answers = new ArrayList<>();
+    new ItemScan(training)
+        .first(Split.TRAINING, count, items -> answers.addAll(networks.judged(all, items)));
+    return answers;
+  }
+}

@@ -1,0 +1,78 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.vectors.Vectors;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * How much better the mean of the folds' networks is than one of them, measured on test items,
+ * which none of them has learned.
+ */
+final class AveragingGain {
+
+  private static final int FEWEST_ITEMS = 50;
+  private static final int MOST_ITEMS = 500;
+
+  /** A handful of test items can show any gain by chance. */
+  private static final double MOST_GAIN_OF_ITEM = 0.02;
+
+  private final FinishedTraining training;
+  private final NetworkAnswers answers;
+  private double gained;
+  private double errorOfMembers;
+  private int items;
+
+  private AveragingGain(FinishedTraining training, NetworkAnswers answers) {
+    this.training = training;
+    this.answers = answers;
+  }
+
+  /** The gained accuracy, or the saved share of the error; 0 for one network. */
+  static double of(FinishedTraining training, NetworkAnswers answers) throws IOException {
+    if (!training.hasFolds()) {
+      return 0;
+    }
+    AveragingGain gain = new AveragingGain(training, answers);
+    long affordable = training.passes() / 8 / training.model().networks().size();
+    new ItemScan(training)
+        .first(Split.TEST, Math.max(FEWEST_ITEMS, Math.min(MOST_ITEMS, affordable)), gain::add);
+    double whole =
+        training.job().layout().target().metric().isShare() ? gain.items : gain.errorOfMembers;
+    return whole > 0
+        ? Math.max(0, Math.min(MOST_GAIN_OF_ITEM * gain.items, gain.gained / whole))
+        : 0;
+  }
+
+  private void add(List<ItemScan.Item> batch) {
+    List<List<float[]>> members =
+        training.model().networks().stream()
+            .map(network -> answers.outputs(List.of(network), batch))
+            .toList();
+    for (int i = 0; i < batch.size(); i++) {
+      int at = i;
+      add(batch.get(i), members.stream().map(outputs -> outputs.get(at)).toList());
+    }
+  }
+
+  private void add(ItemScan.Item item, List<float[]> members) {
+    float[] mean = Vectors.mean(members);
+    items++;
+    JudgedAnswer ofMean = answers.judge(item, mean);
+    if (ofMean instanceof JudgedAnswer.OfClass best) {
+      // Counting right answers would be mostly noise; calibrated probabilities give their
+      // expectation.
+      float[] chances = training.provenance().calibrated(mean);
+      gained += best.ofPredicted() - average(members, outputs -> chances[Vectors.argMax(outputs)]);
+    } else {
+      double error = average(members, outputs -> answers.judge(item, outputs).error());
+      errorOfMembers += error;
+      gained += error - ofMean.error();
+    }
+  }
+
+  private static double average(List<float[]> members, ToDoubleFunction<float[]> value) {
+    return members.stream().mapToDouble(value).average().orElseThrow();
+  }
+}

@@ -1,0 +1,107 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Interval;
+import io.trainyard.contract.score.Remedy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Findings about single classes. */
+record ClassFindings(List<ClassFigures> classes, List<JudgedAnswer.OfClass> answers) {
+
+  private static final int FEWEST_RARE_ITEMS = 5;
+  private static final int FEWEST_CONFUSIONS = 8;
+
+  /**
+   * Whether more answers are right than if the same answers were dealt out at random: Cohen's kappa
+   * against its noise.
+   */
+  boolean followsTheLabels() {
+    double items = answers.size();
+    double byChance = 0;
+    double overlap = 0;
+    for (ClassFigures one : classes) {
+      double both = one.items() / items * one.predicted() / items;
+      byChance += both;
+      overlap += both * (one.items() + one.predicted()) / items;
+    }
+    double right = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
+    double noise = Math.sqrt(Math.max(0, byChance + byChance * byChance - overlap) / items);
+    return right - byChance > 3 * noise + 1 / items;
+  }
+
+  /**
+   * The largest class of those that have at most a third of the usual items and are found less than
+   * half of the time.
+   */
+  Optional<Finding> rareClassMissed(double accuracy) {
+    double usual =
+        classes.stream().mapToDouble(one -> (double) one.items() * one.items()).sum()
+            / answers.size();
+    return classes.stream()
+        .filter(
+            one ->
+                one.items() >= FEWEST_RARE_ITEMS
+                    && 3 * one.items() <= usual
+                    && 2 * one.correct() < one.items())
+        .filter(
+            one ->
+                Interval.ofShare((double) one.correct() / one.items(), (double) one.items()).high()
+                    < accuracy)
+        .max(Comparator.comparingLong(one -> one.items() - one.correct()))
+        .map(
+            one ->
+                FindingCode.RARE_CLASS_MISSED.with(
+                    Remedy.cloneWith(Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
+                    Words.printable(one.name()),
+                    (int) one.items(),
+                    (int) one.correct()));
+  }
+
+  /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */
+  Optional<Finding> classesConfused() {
+    int count = classes.size();
+    Map<Integer, Integer> pairs = new TreeMap<>();
+    answers.stream()
+        .filter(one -> one.error() > 0)
+        .forEach(
+            one ->
+                pairs.merge(
+                    Math.min(one.actual(), one.predicted()) * count
+                        + Math.max(one.actual(), one.predicted()),
+                    1,
+                    Integer::sum));
+    int mistakes = pairs.values().stream().mapToInt(Integer::intValue).sum();
+    double leastShare = Math.max(0.25, 2.0 / (count * (count - 1) / 2.0));
+    return pairs.entrySet().stream()
+        .filter(pair -> pair.getValue() >= Math.max(FEWEST_CONFUSIONS, leastShare * mistakes))
+        .max(Map.Entry.comparingByValue())
+        .flatMap(
+            pair ->
+                confused(
+                    classes.get(pair.getKey() / count),
+                    classes.get(pair.getKey() % count),
+                    pair.getValue(),
+                    mistakes));
+  }
+
+  private static Optional<Finding> confused(
+      ClassFigures one, ClassFigures other, int confusions, int mistakes) {
+    return 5L * confusions < one.items() + other.items()
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.CLASSES_CONFUSED.with(
+                Remedy.inspect(),
+                Words.printable(one.name()),
+                Words.printable(other.name()),
+                confusions,
+                mistakes));
+  }
+}

@@ -1,0 +1,147 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.score.ColumnImportance;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/** Measures the importance of a table's columns by shuffling each among held-out rows. */
+final class ColumnPermutation {
+
+  private static final int FEWEST_ROWS = 10;
+  private static final int MOST_ROWS = 1000;
+  private static final int MOST_ROUNDS = 5;
+  private static final int MOST_REPORTED = 100;
+
+  private final NetworkAnswers answers;
+  private final List<ItemScan.Item> rows;
+  private final int rounds;
+
+  /** The numbers of the rows, by the networks that did not learn them. */
+  private final Map<List<Network>, List<Integer>> byNetworks = new LinkedHashMap<>();
+
+  /** The inputs of the network that come from one column. */
+  private record Column(String name, int from, int to) {}
+
+  private ColumnPermutation(
+      FinishedTraining training, NetworkAnswers answers, List<HeldOutAnswer> sample, int rounds)
+      throws IOException {
+    List<Position> positions =
+        sample.stream().map(held -> new Position(held.split(), held.index())).toList();
+    this.answers = answers;
+    this.rows = positions.stream().map(new ItemScan(training).at(positions)::get).toList();
+    this.rounds = rounds;
+    List<Network> all = training.model().networks();
+    for (int row = 0; row < sample.size(); row++) {
+      HeldOutAnswer held = sample.get(row);
+      List<Network> networks = held.split() == Split.TEST ? all : List.of(all.get(held.fold()));
+      byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
+    }
+  }
+
+  /**
+   * The most important first. Empty for pictures, a single column, and a table too wide for the
+   * allowed work.
+   */
+  static List<ColumnImportance> of(FinishedTraining training, NetworkAnswers answers)
+      throws IOException {
+    ItemScan scan = new ItemScan(training);
+    List<Column> columns =
+        training.provenance().preparation() instanceof TablePreparation table
+            ? columns(table, scan.itemSize())
+            : List.of();
+    long affordable = training.passes() / 2 / (columns.size() + 1);
+    List<HeldOutAnswer> sample =
+        sample(training, Math.min(affordable, Math.min(MOST_ROWS, scan.mostKeptItems())));
+    if (columns.size() < 2 || sample.size() < FEWEST_ROWS) {
+      return List.of();
+    }
+    int rounds = (int) Math.min(MOST_ROUNDS, Math.min(MOST_ROWS, affordable) / sample.size());
+    ColumnPermutation permutation = new ColumnPermutation(training, answers, sample, rounds);
+    double[] unshuffled = permutation.errors(permutation.rows::get);
+    return columns.stream()
+        .map(column -> permutation.importance(column, unshuffled))
+        .sorted(Comparator.comparingDouble(ColumnImportance::loss).reversed())
+        .limit(MOST_REPORTED)
+        .toList();
+  }
+
+  /** The words of all texts share their inputs, so several columns of texts count as one. */
+  private static List<Column> columns(TablePreparation table, int inputs) {
+    List<Column> columns = new ArrayList<>();
+    int from = 0;
+    for (InputColumn input : table.inputs()) {
+      columns.add(new Column(input.name(), from, from + input.size()));
+      from += input.size();
+    }
+    if (!table.texts().isEmpty()) {
+      columns.add(
+          new Column(
+              table.texts().stream().map(TextColumn::name).collect(Collectors.joining(" + ")),
+              from,
+              inputs));
+    }
+    return columns;
+  }
+
+  /**
+   * The first rows of the splits. With folds, a test row would cost a pass through each network.
+   */
+  private static List<HeldOutAnswer> sample(FinishedTraining training, long most) {
+    List<HeldOutAnswer> pooled =
+        training.heldOut().stream().filter(held -> held.split() != Split.TEST).toList();
+    boolean pooledOnly = training.hasFolds() && !pooled.isEmpty();
+    return (pooledOnly ? pooled : training.heldOut())
+        .stream()
+            .sorted(
+                Comparator.comparingLong(HeldOutAnswer::index).thenComparing(HeldOutAnswer::split))
+            .limit(pooledOnly ? most : most / training.model().networks().size())
+            .toList();
+  }
+
+  private ColumnImportance importance(Column column, double[] unshuffled) {
+    double[] added = new double[rows.size()];
+    for (int round = 0; round < rounds; round++) {
+      List<ItemScan.Item> donors = new ArrayList<>(rows);
+      Collections.shuffle(donors, new Random(round));
+      double[] errors = errors(row -> withCell(rows.get(row), column, donors.get(row)));
+      Arrays.setAll(added, row -> added[row] + (errors[row] - unshuffled[row]) / rounds);
+    }
+    Mean loss = Mean.of(Arrays.stream(added));
+    return new ColumnImportance(column.name(), loss.value(), 2 * loss.error());
+  }
+
+  private static ItemScan.Item withCell(ItemScan.Item row, Column column, ItemScan.Item donor) {
+    float[] numbers = row.numbers().clone();
+    System.arraycopy(
+        donor.numbers(), column.from(), numbers, column.from(), column.to() - column.from());
+    return new ItemScan.Item(row.position(), row.label(), numbers);
+  }
+
+  private double[] errors(IntFunction<ItemScan.Item> row) {
+    double[] errors = new double[rows.size()];
+    byNetworks.forEach(
+        (networks, numbers) -> {
+          List<JudgedAnswer> judged =
+              answers.judged(networks, numbers.stream().map(row::apply).toList());
+          for (int i = 0; i < numbers.size(); i++) {
+            errors[numbers.get(i)] = judged.get(i).error();
+          }
+        });
+    return errors;
+  }
+}

@@ -1,0 +1,237 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.ModelProvenance;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides what holds a model back. Each rule needs evidence beyond noise, and a good model gets
+ * none.
+ */
+final class Findings {
+
+  /** A model that leaves less of the error of guessing is good enough to need no general advice. */
+  private static final double GOOD = 0.1;
+
+  private static final int FEWEST_ITERATIONS = 50;
+  private static final int FEWEST_PHOTO_PIXELS = 24;
+
+  /** The accurate encoder would take more than ten minutes. */
+  private static final int MANY_PHOTOS = 2500;
+
+  private static final int ID_PREFIX = 12;
+
+  private final FinishedTraining training;
+  private final Verdict verdict;
+  private final ValidationCurve curve;
+  private final ClassFindings classes;
+  private final Mean heldOutError;
+  private final Mean learnedError;
+
+  /** Takes the answers for some items that the model has learned. */
+  Findings(
+      FinishedTraining training,
+      Verdict verdict,
+      List<JudgedAnswer> learned,
+      ValidationCurve curve) {
+    this.training = training;
+    this.verdict = verdict;
+    this.curve = curve;
+    this.classes =
+        new ClassFindings(verdict.classFigures(training.provenance().labels()), verdict.classes());
+    this.heldOutError = Mean.errorOf(verdict.answers());
+    this.learnedError = Mean.errorOf(learned);
+  }
+
+  /** The most urgent first. */
+  List<Finding> list() throws IOException {
+    boolean guesses = onlyGuesses();
+    List<Finding> found = new ArrayList<>();
+    if (guesses) {
+      found.add(
+          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), verdict.answers().size()));
+    }
+    pretrained().ifPresent(found::add);
+    tooFewEpochs().ifPresent(found::add);
+    if (setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
+      classes.rareClassMissed(verdict.estimate().value()).ifPresent(found::add);
+    }
+    overfitting().ifPresent(found::add);
+    if (!guesses) {
+      classes.classesConfused().ifPresent(found::add);
+    }
+    if (!guesses && found.size() < Finding.MAX_PER_RUN) {
+      moreData().ifPresent(found::add);
+    }
+    return found.stream().limit(Finding.MAX_PER_RUN).toList();
+  }
+
+  /** With a rare class, a useful model can be about as accurate as guessing. */
+  private boolean onlyGuesses() {
+    NumberLabel number = NumberLabel.of(training.provenance().preparation());
+    return !verdict.estimate().beatsBaseline()
+        && !(number == null
+            ? classes.followsTheLabels()
+            : Mean.of(
+                    verdict.numbers().stream()
+                        .mapToDouble(one -> Math.abs(one.actual() - number.median()) - one.error()))
+                .isClearlyPositive());
+  }
+
+  private Optional<Finding> pretrained() {
+    if (!learnedPhotosFromScratch() || errorLeft() < 1.5 * GOOD) {
+      return Optional.empty();
+    }
+    String encoder =
+        (training.learnedItems() > MANY_PHOTOS ? Encoder.RESNET18 : Encoder.DINOV2_SMALL).key();
+    String id = training.provenance().datasetId();
+    // A clone would keep the settings of this network, which do not suit a head.
+    Remedy remedy =
+        Remedy.trainWith(
+            Map.of(
+                "dataset",
+                id.substring(0, Math.min(ID_PREFIX, id.length())),
+                HyperparameterCatalog.ENCODER.key(),
+                encoder));
+    return Optional.of(
+        FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(errorLeft()), encoder));
+  }
+
+  private boolean learnedPhotosFromScratch() {
+    ModelProvenance model = training.provenance();
+    ItemShape shape = new ItemShape(model.itemShape());
+    return learnedPixels()
+        && model.preparation() instanceof PicturePreparation pictures
+        && pictures.fit() != PicturePreparation.Fit.DRAWING
+        && shape.pictureChannels() == 3
+        && Math.max(shape.length(0), shape.length(1)) >= FEWEST_PHOTO_PIXELS;
+  }
+
+  private boolean learnedPixels() {
+    return training.job().layout().itemShape().pictureChannels() > 0;
+  }
+
+  /** More epochs cannot help a model that has its training items right already. */
+  private Optional<Finding> tooFewEpochs() {
+    int epochs = training.provenance().epochs();
+    int more = Math.min(Math.max(10, epochs), Hyperparameters.MOST_EPOCHS - epochs);
+    boolean knowsItsItems = !hasHardlyBegun() && learnedError.value() < 0.7 * heldOutError.value();
+    if (more < 1 || errorLeft() < GOOD || knowsItsItems) {
+      return Optional.empty();
+    }
+    double gain = curve.recentGain(training.job().layout().target().guessingLoss());
+    if (gain > 0) {
+      return Optional.of(
+          FindingCode.TOO_FEW_EPOCHS.with(
+              Remedy.moreEpochs(more), epochs, curve.recentEpochs(), Math.max(1, percent(gain))));
+    }
+    long iterations = iterations();
+    return hasHardlyBegun()
+        ? Optional.of(
+            FindingCode.TOO_FEW_ITERATIONS.with(
+                Remedy.moreEpochs(
+                    Math.max(more, (int) (4L * FEWEST_ITERATIONS * epochs / iterations))),
+                epochs,
+                (int) iterations))
+        : Optional.empty();
+  }
+
+  /** The mean of such folds is far better than one of them, which would look like memorising. */
+  private boolean hasHardlyBegun() {
+    return iterations() < FEWEST_ITERATIONS && errorLeft() > 0.5;
+  }
+
+  private long iterations() {
+    return training.provenance().epochs() * training.job().iterationsPerEpoch();
+  }
+
+  /**
+   * Most good models do better on their training items. It harms if an earlier epoch was better, or
+   * if the gap is huge.
+   */
+  private Optional<Finding> overfitting() {
+    boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
+    boolean share = verdict.estimate().score().metric().isShare();
+    if (hasHardlyBegun()
+        || gap() < (pastBest ? 0.2 : 0.5)
+        || (share && heldOutError.minus(learnedError).value() < 0.1)) {
+      return Optional.empty();
+    }
+    Remedy remedy = againstMemorising(pastBest);
+    return Optional.of(
+        share
+            ? FindingCode.OVERFITTING.with(
+                remedy, percent(1 - learnedError.value()), percent(1 - heldOutError.value()))
+            : FindingCode.OVERFITTING_NUMBERS.with(
+                remedy, twoDigits(learnedError.value()), twoDigits(heldOutError.value())));
+  }
+
+  private Remedy againstMemorising(boolean pastBest) {
+    Map<String, Object> settings = new HashMap<>();
+    if (pastBest) {
+      settings.put(HyperparameterCatalog.KEEP.key(), "best");
+    }
+    if (learnedPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
+      settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
+    }
+    if (setting(HyperparameterCatalog.DROPOUT) < 0.3) {
+      settings.put(HyperparameterCatalog.DROPOUT.key(), 0.3);
+    }
+    return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
+  }
+
+  /** Only a model that is better on its training items can learn from more of them. */
+  private Optional<Finding> moreData() throws IOException {
+    double saved =
+        errorLeft() < 2.5 * GOOD || gap() < 0.15 ? 0 : LearningCurve.savedError(training);
+    return saved < 0.08
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.MORE_DATA_WOULD_HELP.with(
+                Remedy.addData(), Math.toIntExact(training.learnedItems()), percent(saved)));
+  }
+
+  /** The error of the model as a share of that of guessing. */
+  private double errorLeft() {
+    return verdict.errorOfGuessing() > 0 ? heldOutError.value() / verdict.errorOfGuessing() : 0;
+  }
+
+  /**
+   * How much smaller the error is on learned items, as a share of that of guessing; 0 within the
+   * noise.
+   */
+  private double gap() {
+    Mean gap = heldOutError.minus(learnedError);
+    return gap.isClearlyPositive() && verdict.errorOfGuessing() > 0
+        ? gap.value() / verdict.errorOfGuessing()
+        : 0;
+  }
+
+  private <T> T setting(HyperparameterDefinition<T> definition) {
+    return training.provenance().hyperparameters().get(definition, training.provenance().model());
+  }
+
+  private static int percent(double share) {
+    return (int) Math.round(100 * share);
+  }
+
+  private static double twoDigits(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+}

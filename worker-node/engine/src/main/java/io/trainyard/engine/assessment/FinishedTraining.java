@@ -1,0 +1,61 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.TrainingJob;
+import java.util.List;
+
+/**
+ * What is assessed: a model with the data that it learned from, and the work that may be spent on
+ * it. Work is counted, never timed, so that the same training gives the same model file.
+ *
+ * @param job has the items as the networks receive them
+ * @param step called after each batch; it may throw to end the assessment
+ */
+public record FinishedTraining(
+    TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step) {
+
+  /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
+  private static final double PASSES_PER_LEARNED_ITEM = 3 / 20.0;
+
+  /** So many multiplications take too little time to notice, however short the run was. */
+  private static final double FREE_WORK = 1e9;
+
+  ModelProvenance provenance() {
+    return model.provenance();
+  }
+
+  boolean hasFolds() {
+    return model.networks().size() > 1;
+  }
+
+  /** The splits that the model has learned. */
+  List<Split> learnedSplits() {
+    return hasFolds() ? List.of(Split.TRAINING, Split.VALIDATION) : List.of(Split.TRAINING);
+  }
+
+  long learnedItems() {
+    return learnedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
+  }
+
+  int groupOf(Position position) {
+    return job.groups().groupOf(position.split(), position.index());
+  }
+
+  /** How often one item may go through one network. */
+  long passes() {
+    double learned =
+        (double) job.training().items() * provenance().epochs() * model.networks().size();
+    return (long)
+        Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameters());
+  }
+
+  /**
+   * How many numbers a search for neighbours may compare; that is ten times slower than a network.
+   */
+  long comparisons() {
+    return passes() * job.layout().parameters() / 10;
+  }
+}

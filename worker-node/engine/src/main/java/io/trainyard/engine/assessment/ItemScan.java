@@ -1,0 +1,93 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.Split;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Reads the items of a training as its networks receive them. */
+record ItemScan(FinishedTraining training) {
+
+  /** Bounds the memory for items that are kept: 16 MB. */
+  private static final int MOST_KEPT_NUMBERS = 4_000_000;
+
+  /** An item with its stored label. */
+  @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
+  record Item(Position position, int label, float[] numbers) {}
+
+  int itemSize() {
+    return training.job().layout().itemShape().size();
+  }
+
+  int mostKeptItems() {
+    return Math.max(1, MOST_KEPT_NUMBERS / itemSize());
+  }
+
+  /**
+   * Hands on the first items of a split in batches. Stored splits are interleaved, so these are a
+   * fair sample.
+   */
+  void first(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
+    Batch batch = newBatch(training.model().batchSize());
+    try (ItemStream stream = training.job().split(split).inOrder()) {
+      for (long next = 0; next < count && stream.next(batch); next += batch.items()) {
+        long start = next;
+        int wanted = (int) Math.min(batch.items(), count - start);
+        receiver.accept(
+            IntStream.range(0, wanted)
+                .mapToObj(i -> item(batch, i, new Position(split, start + i)))
+                .toList());
+        training.step().run();
+      }
+    }
+  }
+
+  /** Reads each split at most once. */
+  Map<Position, Item> at(List<Position> positions) throws IOException {
+    Map<Position, Item> items = new HashMap<>();
+    List<Position> sorted = positions.stream().distinct().sorted(Position.IN_ORDER).toList();
+    for (Split split : Split.values()) {
+      List<Position> ofSplit =
+          sorted.stream().filter(position -> position.split() == split).toList();
+      if (!ofSplit.isEmpty()) {
+        read(split, ofSplit, items);
+      }
+    }
+    return items;
+  }
+
+  private void read(Split split, List<Position> ascending, Map<Position, Item> into)
+      throws IOException {
+    Batch batch = newBatch(1);
+    try (ItemStream stream = training.job().split(split).inOrder()) {
+      long next = 0;
+      for (Position position : ascending) {
+        stream.skip(position.index() - next);
+        if (!stream.next(batch)) {
+          throw new IOException("the dataset has no item at " + position);
+        }
+        into.put(position, item(batch, 0, position));
+        next = position.index() + 1;
+        training.step().run();
+      }
+    }
+  }
+
+  private Batch newBatch(int capacity) {
+    return new Batch(capacity, IntStream.range(0, itemSize()).toArray());
+  }
+
+  private Item item(Batch batch, int at, Position position) {
+    int size = batch.features().length / batch.capacity();
+    return new Item(
+        position,
+        batch.labels()[at],
+        Arrays.copyOfRange(batch.features(), at * size, (at + 1) * size));
+  }
+}

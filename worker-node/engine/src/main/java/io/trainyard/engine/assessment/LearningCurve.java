@@ -1,0 +1,67 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.data.item.Split;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How much a model gains from the second half of the data. Training the network again would take
+ * too long, so a model that answers with the nearest item stands in for it.
+ */
+final class LearningCurve {
+
+  private static final int FEWEST_ITEMS = 30;
+  private static final int MOST_ITEMS = 400;
+  private static final int NEIGHBOURS = 10;
+
+  private LearningCurve() {}
+
+  /**
+   * The share of the error that the second half saves; 0 if that may be chance, or would take too
+   * long to find out.
+   */
+  static double savedError(FinishedTraining training) throws IOException {
+    ItemScan scan = new ItemScan(training);
+    long affordable = training.comparisons() / scan.itemSize() / training.learnedItems();
+    List<ItemScan.Item> items = new ArrayList<>();
+    scan.first(
+        Split.TRAINING,
+        Math.min(affordable, Math.min(MOST_ITEMS, scan.mostKeptItems())),
+        items::addAll);
+    NumberLabel number = NumberLabel.of(training.provenance().preparation());
+    List<double[]> errors =
+        Neighbours.of(training, items, NEIGHBOURS).stream()
+            .filter(found -> found.nearest().size() == NEIGHBOURS)
+            .map(found -> errors(found, number))
+            .toList();
+    Mean saved = Mean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
+    return errors.size() >= FEWEST_ITEMS && saved.isClearlyPositive()
+        ? saved.value() / Mean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
+        : 0;
+  }
+
+  /** The error of answering with the label of each neighbour. */
+  private static double[] errors(Neighbours found, @Nullable NumberLabel number) {
+    int label = found.item().label();
+    return found.nearest().stream()
+        .mapToDouble(
+            other ->
+                number == null
+                    ? (other.label() == label ? 0 : 1)
+                    : Math.abs(
+                        number.levels().valueOf(other.label()) - number.levels().valueOf(label)))
+        .toArray();
+  }
+
+  /** In a random half, the k-th neighbour is the nearest with a probability of 1 in 2^k. */
+  private static double withHalf(double[] errors) {
+    double expected = errors[errors.length - 1];
+    for (int k = errors.length - 2; k >= 0; k--) {
+      expected = (errors[k] + expected) / 2;
+    }
+    return expected;
+  }
+}

@@ -1,0 +1,76 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.vectors.Vectors;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The nearest learned items of one item, by the distance of the network's inputs. Not thread-safe.
+ */
+final class Neighbours {
+
+  private final ItemScan.Item item;
+  private final int wanted;
+  private final List<Neighbour> nearest = new ArrayList<>();
+
+  /** A learned item with its stored label. */
+  record Neighbour(Position position, int label, float squaredDistance) {}
+
+  private Neighbours(ItemScan.Item item, int wanted) {
+    this.item = item;
+    this.wanted = wanted;
+  }
+
+  /**
+   * Searches the learned items once, or as many of them as the allowed work covers. Leaves out the
+   * group of an item, and with it the item itself.
+   */
+  static List<Neighbours> of(FinishedTraining training, List<ItemScan.Item> items, int wanted)
+      throws IOException {
+    ItemScan scan = new ItemScan(training);
+    List<Neighbours> all = items.stream().map(item -> new Neighbours(item, wanted)).toList();
+    int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
+    long left = items.isEmpty() ? 0 : training.comparisons() / scan.itemSize() / items.size();
+    for (Split split : training.learnedSplits()) {
+      scan.first(
+          split,
+          left,
+          batch ->
+              batch.forEach(
+                  other -> offer(other, training.groupOf(other.position()), all, groups)));
+      left -= training.job().split(split).items();
+    }
+    return all;
+  }
+
+  private static void offer(ItemScan.Item other, int group, List<Neighbours> all, int[] groups) {
+    for (int i = 0; i < groups.length; i++) {
+      if (groups[i] != group) {
+        all.get(i).offer(other);
+      }
+    }
+  }
+
+  ItemScan.Item item() {
+    return item;
+  }
+
+  /** The nearest first. */
+  List<Neighbour> nearest() {
+    return nearest;
+  }
+
+  private void offer(ItemScan.Item other) {
+    float distance = Vectors.squaredDistance(item.numbers(), other.numbers(), 0);
+    int at = nearest.size();
+    while (at > 0 && distance < nearest.get(at - 1).squaredDistance()) {
+      at--;
+    }
+    if (at < wanted) {
+      nearest.add(at, new Neighbour(other.position(), other.label(), distance));
+      nearest.subList(Math.min(wanted, nearest.size()), nearest.size()).clear();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TrainedModel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Lets the networks of a training answer items. Not thread-safe. */
+final class NetworkAnswers {
+
+  private final FinishedTraining training;
+  private final Batch batch;
+
+  NetworkAnswers(FinishedTraining training) {
+    this.training = training;
+    this.batch = training.model().network().newBatch(training.model().batchSize());
+  }
+
+  /** The mean outputs of some networks for each item, not calibrated. */
+  List<float[]> outputs(List<Network> networks, List<ItemScan.Item> items) {
+    int width = training.job().layout().target().outputs();
+    List<float[]> outputs = new ArrayList<>();
+    for (int first = 0; first < items.size(); first += batch.capacity()) {
+      batch.clear();
+      items
+          .subList(first, Math.min(items.size(), first + batch.capacity()))
+          .forEach(item -> batch.add(item.numbers()));
+      float[] flat = TrainedModel.meanAnswers(networks, batch);
+      for (int i = 0; i < batch.items(); i++) {
+        outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
+      }
+      training.step().run();
+    }
+    return outputs;
+  }
+
+  List<JudgedAnswer> judged(List<Network> networks, List<ItemScan.Item> items) {
+    List<float[]> outputs = outputs(networks, items);
+    return IntStream.range(0, items.size())
+        .mapToObj(i -> judge(items.get(i), outputs.get(i)))
+        .toList();
+  }
+
+  JudgedAnswer judge(ItemScan.Item item, float[] outputs) {
+    return JudgedAnswer.of(training.provenance(), item.position(), item.label(), outputs);
+  }
+}

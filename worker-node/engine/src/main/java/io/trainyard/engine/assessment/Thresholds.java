@@ -1,0 +1,107 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.score.ThresholdCurve;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the curves of a model with two classes from the probabilities of the second one. */
+final class Thresholds {
+
+  private static final int STEPS = 100;
+
+  /** Ascending, for the items of the first class and for those of the second. */
+  private final double[] ofFirst;
+
+  private final double[] ofSecond;
+  private final boolean secondIsPositive;
+
+  private Thresholds(List<JudgedAnswer.OfClass> answers) {
+    this.ofFirst =
+        answers.stream()
+            .filter(one -> one.actual() == 0)
+            .mapToDouble(one -> 1.0 - one.ofActual())
+            .sorted()
+            .toArray();
+    this.ofSecond =
+        answers.stream()
+            .filter(one -> one.actual() == 1)
+            .mapToDouble(JudgedAnswer.OfClass::ofActual)
+            .sorted()
+            .toArray();
+    this.secondIsPositive = ofSecond.length <= ofFirst.length;
+  }
+
+  /** Null unless the model has two classes, and the answers have items of both. */
+  static @Nullable ThresholdCurve curve(List<JudgedAnswer.OfClass> answers, List<String> names) {
+    Thresholds all = new Thresholds(answers);
+    if (names.size() != 2 || all.ofFirst.length == 0 || all.ofSecond.length == 0) {
+      return null;
+    }
+    return new ThresholdCurve(
+        names.get(all.secondIsPositive ? 1 : 0),
+        names.get(1),
+        all.rocArea(),
+        all.averagePrecision(),
+        all.thresholds().mapToObj(all::at).toList());
+  }
+
+  /** Even steps suit a slider; quantiles draw the curve where the probabilities crowd. */
+  private DoubleStream thresholds() {
+    DoubleStream even = IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS);
+    DoubleStream crowded =
+        Stream.of(ofFirst, ofSecond)
+            .flatMapToDouble(
+                sorted ->
+                    IntStream.range(0, STEPS / 2)
+                        .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
+    return DoubleStream.concat(even, crowded).sorted().distinct();
+  }
+
+  private ThresholdCurve.Point at(double threshold) {
+    double rightFirst = below(ofFirst, threshold);
+    double rightSecond = ofSecond.length - below(ofSecond, threshold);
+    double found = secondIsPositive ? rightSecond : rightFirst;
+    double falseAlarms =
+        secondIsPositive ? ofFirst.length - rightFirst : ofSecond.length - rightSecond;
+    return new ThresholdCurve.Point(
+        threshold,
+        found + falseAlarms == 0 ? 1 : found / (found + falseAlarms),
+        found / Math.min(ofFirst.length, ofSecond.length),
+        falseAlarms / Math.max(ofFirst.length, ofSecond.length),
+        (rightFirst + rightSecond) / (ofFirst.length + ofSecond.length));
+  }
+
+  /** The share of all pairs that are in the right order; a tie counts half. */
+  private double rocArea() {
+    return Arrays.stream(ofSecond)
+            .map(one -> (below(ofFirst, one) + below(ofFirst, Math.nextUp(one))) / 2.0)
+            .sum()
+        / ofFirst.length
+        / ofSecond.length;
+  }
+
+  /** The mean precision at the threshold that just finds each positive item. */
+  private double averagePrecision() {
+    DoubleStream thresholds =
+        secondIsPositive ? Arrays.stream(ofSecond) : Arrays.stream(ofFirst).map(Math::nextUp);
+    return thresholds.map(threshold -> at(threshold).precision()).average().orElseThrow();
+  }
+
+  private static int below(double[] sorted, double limit) {
+    int low = 0;
+    int high = sorted.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (sorted[middle] < limit) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+}

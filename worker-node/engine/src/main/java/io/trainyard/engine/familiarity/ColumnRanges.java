@@ -1,0 +1,147 @@
+package io.trainyard.engine.familiarity;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.model.UnfamiliarCell;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.table.cell.ValueText;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * The values that the columns of a table had in the training, as a network receives them. A column
+ * of words has the value 1 for a known word and 0 for another one.
+ *
+ * @param lowest one for each column
+ * @param slack how far a number may be beyond its range, in widths of that range
+ */
+@SuppressWarnings("ArrayRecordComponent") // A table can have many thousands of columns.
+public record ColumnRanges(float[] lowest, float[] highest, float slack) {
+
+  private static final int MAX_NAMED_CELLS = 3;
+
+  /** A float holds seven, and standardising costs one. */
+  private static final int DIGITS = 6;
+
+  private static final double SECONDS_OF_DAY = 24 * 60 * 60;
+
+  public ColumnRanges {
+    Familiarity.require(lowest != null && highest != null && lowest.length == highest.length);
+    Familiarity.require(Familiarity.allFinite(lowest) && Familiarity.allFinite(highest));
+    Familiarity.require(slack >= 0 && Float.isFinite(slack));
+  }
+
+  /** At least one deviation, so that a constant column has a width. */
+  static float width(float lowest, float highest) {
+    return Math.max(1, highest - lowest);
+  }
+
+  /** The value of each column in an item. */
+  static float[] values(float[] item, TablePreparation table) {
+    float[] values = new float[table.inputs().size()];
+    int at = 0;
+    for (int column = 0; column < values.length; column++) {
+      for (int end = at + table.inputs().get(column).size(); at < end; at++) {
+        values[column] += item[at];
+      }
+    }
+    return values;
+  }
+
+  boolean fits(TablePreparation table, ItemShape input) {
+    return lowest.length > 0
+        && lowest.length == table.inputs().size()
+        && table.itemSize() <= input.size();
+  }
+
+  List<UnfamiliarCell> outside(float[] item, TablePreparation table) {
+    float[] values = values(item, table);
+    return IntStream.range(0, values.length)
+        .filter(i -> isOutside(i, table.inputs().get(i), values[i]))
+        .limit(MAX_NAMED_CELLS)
+        .mapToObj(i -> cell(i, table.inputs().get(i), values[i]))
+        .toList();
+  }
+
+  private boolean isOutside(int column, InputColumn input, float value) {
+    return input instanceof NumberInput
+        ? value < floor(column) || value > ceiling(column)
+        : value < lowest[column];
+  }
+
+  private float floor(int column) {
+    return lowest[column] - slack * width(lowest[column], highest[column]);
+  }
+
+  private float ceiling(int column) {
+    return highest[column] + slack * width(lowest[column], highest[column]);
+  }
+
+  private UnfamiliarCell cell(int column, InputColumn input, float value) {
+    return input instanceof NumberInput number
+        ? new UnfamiliarCell(
+            input.name(),
+            text(number, value),
+            text(number, lowest[column]),
+            text(number, highest[column]))
+        : new UnfamiliarCell(input.name(), null, null, null);
+  }
+
+  /** Without the digits that only come from rounding to a float. */
+  private static String text(NumberInput column, float standardised) {
+    double scale = column.deviation() * Math.max(1, Math.abs(standardised));
+    double value = standardised * column.deviation() + column.mean();
+    if (!(scale > 0) || !Double.isFinite(value + scale)) {
+      return Double.toString(value);
+    }
+    double rounded =
+        BigDecimal.valueOf(value)
+            .setScale(DIGITS - (int) Math.ceil(Math.log10(scale)), RoundingMode.HALF_UP)
+            .doubleValue();
+    return switch (column.syntax()) {
+      case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> ValueText.of(rounded, column.syntax());
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST ->
+          ValueText.of(date(value, column), column.syntax());
+    };
+  }
+
+  /** Whole days, unless all dates lie close together. */
+  private static double date(double seconds, NumberInput column) {
+    double step = column.deviation() > SECONDS_OF_DAY ? SECONDS_OF_DAY : 1;
+    return Math.rint(seconds / step) * step;
+  }
+
+  String addTo(GraphMath math, String items, TablePreparation table) {
+    int size = table.inputs().stream().mapToInt(InputColumn::size).sum();
+    float[] floors = new float[size];
+    float[] ceilings = new float[size];
+    float[] ofClosedColumn = new float[size];
+    int closedColumns = 0;
+    for (int column = 0, at = 0; column < lowest.length; column++) {
+      InputColumn input = table.inputs().get(column);
+      boolean number = input instanceof NumberInput;
+      boolean closed = !number && lowest[column] > 0;
+      closedColumns += closed ? 1 : 0;
+      for (int end = at + input.size(); at < end; at++) {
+        floors[at] = number ? floor(column) : 0;
+        ceilings[at] = number ? ceiling(column) : 1;
+        ofClosedColumn[at] = closed ? 1 : 0;
+      }
+    }
+    String cells = math.pick(items, LongStream.range(0, size).toArray());
+    String beyond =
+        math.apply(
+            "Or",
+            math.apply("Less", cells, math.row(floors)),
+            math.apply("Greater", cells, math.row(ceilings)));
+    String knownWords = math.sum(math.apply("Mul", cells, math.row(ofClosedColumn)));
+    return math.apply(
+        "Or",
+        math.apply("Greater", math.count(beyond), math.number(0)),
+        math.apply("Less", knownWords, math.number(closedColumns)));
+  }
+}

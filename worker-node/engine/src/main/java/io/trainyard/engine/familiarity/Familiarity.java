@@ -1,0 +1,81 @@
+package io.trainyard.engine.familiarity;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.model.UnfamiliarCell;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded summary of the training data, without any of its items, by which unfamiliar items are
+ * recognised. Immutable.
+ *
+ * @param columns for the columns of a table besides its texts
+ * @param prototypes for pictures and texts
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes prototypes) {
+
+  public Familiarity {
+    require(columns != null || prototypes != null);
+  }
+
+  /**
+   * What the test says about an item.
+   *
+   * @param cells the first few that make a row unfamiliar
+   */
+  public record Judgement(boolean unfamiliar, List<UnfamiliarCell> cells) {}
+
+  /** Whether this can judge the items of a model; a summary from a file may be of another one. */
+  public boolean fits(ItemShape input, @Nullable Preparation preparation) {
+    return (columns == null
+            || (preparation instanceof TablePreparation table && columns.fits(table, input)))
+        && (prototypes == null || prototypes.view().fits(input));
+  }
+
+  /** Judges the numbers that a network receives for an item. */
+  public Judgement judge(float[] item, @Nullable Preparation preparation) {
+    List<UnfamiliarCell> cells =
+        columns == null ? List.of() : columns.outside(item, table(preparation));
+    return new Judgement(!cells.isEmpty() || (prototypes != null && prototypes.isFar(item)), cells);
+  }
+
+  /**
+   * Adds the same test to a graph.
+   *
+   * @param items one row of numbers for each item, in the item's order
+   * @return a truth value for each item
+   */
+  public String addTo(OnnxGraph graph, String items, @Nullable Preparation preparation) {
+    GraphMath math = new GraphMath(graph);
+    List<String> tests = new ArrayList<>();
+    if (columns != null) {
+      tests.add(columns.addTo(math, items, table(preparation)));
+    }
+    if (prototypes != null) {
+      tests.add(prototypes.addTo(math, items));
+    }
+    return tests.size() == 1 ? tests.get(0) : graph.add("Or", tests);
+  }
+
+  private static TablePreparation table(@Nullable Preparation preparation) {
+    return (TablePreparation) Objects.requireNonNull(preparation);
+  }
+
+  static void require(boolean holds) {
+    if (!holds) {
+      throw new IllegalArgumentException("the summary of the training data is impossible");
+    }
+  }
+
+  static boolean allFinite(float[] numbers) {
+    return IntStream.range(0, numbers.length).allMatch(i -> Float.isFinite(numbers[i]));
+  }
+}

@@ -1,0 +1,26 @@
+package io.trainyard.engine.familiarity;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxGraph;
+
+/** The numbers by which an item is compared with {@link Prototypes}. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = ItemPart.class, name = "part"),
+  @JsonSubTypes.Type(value = PictureSketch.class, name = "sketch"),
+})
+public sealed interface ItemView permits ItemPart, PictureSketch {
+
+  int size();
+
+  /** Whether this is a view of items with this shape. */
+  boolean fits(ItemShape input);
+
+  /** Takes the numbers that a network receives, in the item's order. */
+  float[] of(float[] item);
+
+  /** The same in a graph, for a tensor with one row for each item. */
+  String addTo(OnnxGraph graph, String items);
+}

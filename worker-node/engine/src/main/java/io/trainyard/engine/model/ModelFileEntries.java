@@ -1,0 +1,70 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.codec.Words;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Checks which entries an untrusted model file has. */
+final class ModelFileEntries {
+
+  private static final List<String> ALL_COEFFICIENTS =
+      IntStream.range(0, ModelProvenance.MAX_NETWORKS).mapToObj(ModelFile::coefficients).toList();
+
+  private static final List<String> REQUIRED =
+      List.of(ModelFile.PROVENANCE, ModelFile.CONFIGURATION, ModelFile.COEFFICIENTS);
+
+  private static final Set<String> KNOWN =
+      Stream.of(
+              REQUIRED.stream(),
+              ALL_COEFFICIENTS.stream(),
+              Stream.of(
+                  ModelFile.UPDATER_STATE,
+                  ModelFile.FAMILIARITY,
+                  ModelFile.LABELS,
+                  ModelFile.README),
+              Arrays.stream(Attachment.values()).map(Attachment::entry))
+          .flatMap(names -> names)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private ModelFileEntries() {}
+
+  /** The entries with the parameters of each network. */
+  static List<String> coefficients(ModelProvenance provenance) {
+    return ALL_COEFFICIENTS.subList(0, provenance.networkCount());
+  }
+
+  static void check(ZipFile zip) {
+    List<String> names = zip.stream().limit(KNOWN.size() + 1L).map(ZipEntry::getName).toList();
+    names.stream().filter(name -> !KNOWN.contains(name)).forEach(ModelFileEntries::refuse);
+    if (new HashSet<>(names).size() != names.size()) {
+      throw new InvalidModelException("has a duplicate entry");
+    }
+    REQUIRED.forEach(name -> require(zip, name));
+  }
+
+  /** The file has the parameters of exactly the networks that its provenance states. */
+  static void checkNetworks(ZipFile zip, ModelProvenance provenance) {
+    coefficients(provenance).forEach(name -> require(zip, name));
+    ALL_COEFFICIENTS.stream()
+        .skip(provenance.networkCount())
+        .filter(name -> zip.getEntry(name) != null)
+        .forEach(ModelFileEntries::refuse);
+  }
+
+  private static void require(ZipFile zip, String name) {
+    if (zip.getEntry(name) == null) {
+      throw new InvalidModelException("lacks the entry " + name);
+    }
+  }
+
+  private static void refuse(String name) {
+    throw new InvalidModelException("has the unknown entry \"" + Words.printable(name) + "\"");
+  }
+}

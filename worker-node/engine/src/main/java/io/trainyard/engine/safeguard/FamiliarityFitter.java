@@ -1,0 +1,114 @@
+package io.trainyard.engine.safeguard;
+
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.encoder.HashedWords;
+import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.familiarity.ColumnRanges;
+import io.trainyard.engine.familiarity.ColumnSurvey;
+import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.familiarity.ItemPart;
+import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.familiarity.PictureSketch;
+import io.trainyard.engine.familiarity.PrototypeFitter;
+import io.trainyard.engine.familiarity.PrototypeFitter.Point;
+import io.trainyard.engine.familiarity.Prototypes;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Reads the items of a training, and summarises them in the way that suits their kind. */
+record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) {
+
+  private static final int MAX_POINTS = 2000;
+
+  /** Of all points from the training split: 8 MB. */
+  private static final int MAX_NUMBERS = 2_000_000;
+
+  /** Larger items are compared only as pictures or by their embeddings. */
+  private static final int MAX_PLAIN_ITEM = 4096;
+
+  private static final int ROWS_OF_STEP = 1000;
+
+  /** Empty if the items cannot be summarised. */
+  Optional<Familiarity> fit() throws IOException {
+    ColumnRanges columns =
+        model.preparation() instanceof TablePreparation table && !table.inputs().isEmpty()
+            ? ranges(table)
+            : null;
+    Optional<? extends ItemView> view = view();
+    Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
+    return columns == null && prototypes == null
+        ? Optional.empty()
+        : Optional.of(new Familiarity(columns, prototypes));
+  }
+
+  private Optional<? extends ItemView> view() {
+    ItemShape input = job.layout().itemShape();
+    if (model.embedding().orElse(null) instanceof TextEmbedding texts) {
+      // The row's numbers come first, then the hashed words, then the embeddings.
+      int from = texts.table().itemSize() + (texts.encoder().isPresent() ? HashedWords.SIZE : 0);
+      return Optional.of(new ItemPart(from, input.size() - from));
+    }
+    if (model.preparation() instanceof TablePreparation) {
+      return Optional.empty();
+    }
+    Optional<PictureSketch> sketch = PictureSketch.forShape(input);
+    return sketch.isPresent() || input.size() > MAX_PLAIN_ITEM
+        ? sketch
+        : Optional.of(new ItemPart(0, input.size()));
+  }
+
+  private ColumnRanges ranges(TablePreparation table) throws IOException {
+    ColumnSurvey survey = new ColumnSurvey(table);
+    for (SplitData split : List.of(job.training(), job.validation())) {
+      read(split, split.items(), table.itemSize(), item -> survey.add(item.features()));
+    }
+    return survey.ranges();
+  }
+
+  private Optional<Prototypes> prototypes(ItemView view) throws IOException {
+    int most = Math.min(MAX_POINTS, MAX_NUMBERS / view.size());
+    List<Point> heldOut = new ArrayList<>(points(job.validation(), most / 4, view));
+    heldOut.addAll(points(job.test(), most / 4, view));
+    return new PrototypeFitter(view, step).fit(points(job.training(), most, view), heldOut);
+  }
+
+  private List<Point> points(SplitData split, int most, ItemView view) throws IOException {
+    boolean classes = job.layout().target() instanceof Classes;
+    List<Point> points = new ArrayList<>();
+    read(
+        split,
+        Math.min(most, split.items()),
+        job.layout().itemShape().size(),
+        item -> points.add(new Point(view.of(item.features()), classes ? item.labels()[0] : 0)));
+    return points;
+  }
+
+  /** Hands on the first numbers of evenly drawn items, each as a batch that is then used again. */
+  private void read(SplitData split, long count, int numbers, Consumer<Batch> receiver)
+      throws IOException {
+    Batch item = new Batch(1, IntStream.range(0, numbers).toArray());
+    try (ItemStream stream = split.inOrder()) {
+      long position = 0;
+      for (long i = 0; i < count; i++) {
+        position += stream.skip(i * split.items() / count - position) + 1;
+        if (stream.next(item)) {
+          receiver.accept(item);
+        }
+        if (i % ROWS_OF_STEP == 0) {
+          step.run();
+        }
+      }
+    }
+  }
+}

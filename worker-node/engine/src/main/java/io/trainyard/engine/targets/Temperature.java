@@ -1,0 +1,27 @@
+package io.trainyard.engine.targets;
+
+/** Makes probabilities more or less sure, as dividing the sums before the softmax would. */
+public final class Temperature {
+
+  public static final double LOWEST = 0.1;
+  public static final double HIGHEST = 20;
+
+  /** Keeps logarithms finite, and clear of subnormal floats. */
+  public static final float MIN_PROBABILITY = 1e-30f;
+
+  private Temperature() {}
+
+  public static boolean isPossible(double temperature) {
+    return temperature >= LOWEST && temperature <= HIGHEST;
+  }
+
+  /** Returns new probabilities, which are surer if the temperature is below 1. */
+  public static float[] apply(float[] probabilities, double temperature) {
+    float[] sums = new float[probabilities.length];
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = (float) (StrictMath.log(Math.max(probabilities[i], MIN_PROBABILITY)) / temperature);
+    }
+    new Classes(sums.length).activate(sums, 0);
+    return sums;
+  }
+}

@@ -1,0 +1,96 @@
+package io.trainyard.engine.train;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Puts the model of a training together from its folds, and tests it. */
+record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
+  /**
+   * The mean of the epochs whose networks the folds keep; empty if these are simply the last ones.
+   * It is rounded down, so it is the last epoch only if that is the best one of all folds.
+   */
+  Optional<Integer> bestEpoch() {
+    if (!states.stream().allMatch(FoldState::hasBest)) {
+      return Optional.empty();
+    }
+    int sum =
+        states.stream()
+            .mapToInt(fold -> fold.progress().training().best().orElseThrow().epoch())
+            .sum();
+    return Optional.of(sum / states.size());
+  }
+
+  /** Returns empty if the training was stopped. */
+  Optional<TrainingOutcome.Finished> test(
+      RunningTraining training, TrainingListener listener, SuspensionTimer stop, PhaseTimer timer)
+      throws IOException {
+    List<Network> networks = states.stream().map(fold -> network(fold, training)).toList();
+    List<HeldOutAnswer> answers = new ArrayList<>();
+    Optional<EvaluationResult> test = Optional.empty();
+    try {
+      test =
+          new SplitEvaluator(networks, listener, stop, timer)
+              .evaluate(
+                  job.test(),
+                  TrainingPhase.TEST,
+                  Fold.sampleOf(job).collectInto(answers, Split.TEST));
+    } finally {
+      if (test.isEmpty()) {
+        networks.forEach(Network::release);
+      }
+    }
+    return test.map(result -> finished(networks, training, result, answers, timer));
+  }
+
+  private Network network(FoldState fold, RunningTraining training) {
+    Network network = Network.initialise(job.layout(), training.hyperparameters());
+    network.restoreParameters(fold.kept());
+    return network;
+  }
+
+  private TrainingOutcome.Finished finished(
+      List<Network> networks,
+      RunningTraining training,
+      EvaluationResult test,
+      List<HeldOutAnswer> ofTest,
+      PhaseTimer timer) {
+    List<HeldOutAnswer> pooled = pooledAnswers();
+    EvaluationResult heldOut = job.layout().target().evaluate(pooled);
+    TrainingProgress end = training.progress();
+    return new TrainingOutcome.Finished(
+        networks,
+        end.epochsDone(),
+        end.iteration(),
+        end.lastLoss(),
+        end.validation(),
+        bestEpoch().map(epoch -> BestEpoch.better(Optional.empty(), epoch, heldOut)),
+        test,
+        end.itemsPerSecond(),
+        training.hyperparameters(),
+        end.workers(),
+        timer.times(),
+        Stream.concat(ofTest.stream(), pooled.stream()).toList());
+  }
+
+  private List<HeldOutAnswer> pooledAnswers() {
+    int outputs = job.layout().target().outputs();
+    // A continued training can be steered to end before its first epoch.
+    return folds.stream()
+        .filter(fold -> states.get(fold.number()).answers().length() > 0)
+        .flatMap(
+            fold ->
+                fold
+                    .heldOut(states.get(fold.number()).answers().toArray(), outputs, item -> true)
+                    .stream())
+        .sorted(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index))
+        .toList();
+  }
+}

@@ -1,0 +1,40 @@
+package io.trainyard.engine.train;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Says which items have their answers kept, so that these need bounded memory.
+ *
+ * @param share of all items, from 0 to 1
+ */
+record HeldOutSample(double share, int outputs) {
+  private static final int MOST_ITEMS = 20_000;
+  private static final int MOST_NUMBERS = 2_000_000;
+
+  /** Its multiples spread evenly, and have no period that the order of the classes could share. */
+  private static final double GOLDEN_RATIO = 0.6180339887498949;
+
+  static HeldOutSample of(long items, int outputs) {
+    double most = Math.min(MOST_ITEMS, MOST_NUMBERS / outputs);
+    return new HeldOutSample(Math.min(1, most / Math.max(1, items)), outputs);
+  }
+
+  boolean contains(long index) {
+    return index * GOLDEN_RATIO % 1 < share;
+  }
+
+  /** Adds the answers for the sampled items of a split to a list. */
+  SplitEvaluator.Answers collectInto(List<HeldOutAnswer> kept, Split split) {
+    return (first, batch, answers) -> {
+      for (int item = 0; item < batch.items(); item++) {
+        if (contains(first + item)) {
+          float[] answer = Arrays.copyOfRange(answers, item * outputs, (item + 1) * outputs);
+          kept.add(new HeldOutAnswer(split, first + item, batch.labels()[item], answer));
+        }
+      }
+    };
+  }
+}

@@ -1,0 +1,210 @@
+package io.trainyard.engine.train;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.targets.EvaluationResult;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a training stands: counts its batches and epochs, reports them, applies steering, and says
+ * whether another epoch follows. Not thread-safe.
+ */
+final class TrainingTally {
+  /**
+   * Between epochs only the number of epochs can change, at the start of an epoch only the learning
+   * rate, and within an epoch both. So a request has the same effect when it is applied again
+   * before the same iteration.
+   */
+  private static final Set<SteerableHyperparameter> BETWEEN_EPOCHS =
+      EnumSet.of(SteerableHyperparameter.EPOCHS);
+
+  private static final Set<SteerableHyperparameter> AT_EPOCHS_START =
+      EnumSet.of(SteerableHyperparameter.LEARNING_RATE);
+  private static final Set<SteerableHyperparameter> WITHIN_EPOCH =
+      EnumSet.allOf(SteerableHyperparameter.class);
+
+  private final TrainingListener listener;
+  private final HyperparameterUpdates updates;
+  private final ValidationHistory validations;
+  private final LossCurve curve;
+  private int epochsDone;
+  private long iteration;
+  private EpochProgress epoch;
+  private double lastLoss;
+  private long items;
+  private @Nullable Score trainingScore;
+  private Optional<EvaluationResult> validation;
+
+  TrainingTally(
+      TrainingJob job,
+      ValidationHistory validations,
+      LossCurve curve,
+      TrainingListener listener,
+      SteeringSource steering) {
+    TrainingProgress from = job.startProgress();
+    this.listener = listener;
+    this.updates =
+        new HyperparameterUpdates(
+            job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
+    this.validations = validations;
+    this.curve = curve;
+    this.epochsDone = from.epochsDone();
+    this.iteration = from.iteration();
+    this.epoch = from.epoch();
+    this.lastLoss = from.lastLoss();
+    this.items = from.items();
+    this.validation = from.validation();
+  }
+
+  /** The seconds are those of the current epoch, and those of the whole training. */
+  TrainingProgress progress(double epochSeconds, double seconds, List<WorkerCountChange> workers) {
+    return new TrainingProgress(
+        epochsDone,
+        iteration,
+        epoch.withSeconds(epochSeconds),
+        lastLoss,
+        items,
+        seconds,
+        validation,
+        validations.best(),
+        updates.applied(),
+        workers,
+        validations.lastImprovement(),
+        null);
+  }
+
+  Hyperparameters hyperparameters() {
+    return updates.hyperparameters();
+  }
+
+  int epochsDone() {
+    return epochsDone;
+  }
+
+  long iteration() {
+    return iteration;
+  }
+
+  EpochProgress epoch() {
+    return epoch;
+  }
+
+  /** The iterations so far, as if all epochs had had the length that they have in this training. */
+  long position() {
+    return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
+  }
+
+  long iterationsLeftInEpoch() {
+    return curve.iterationsPerEpoch() - epoch.iterations();
+  }
+
+  /** See {@link HyperparameterUpdates#iterationsUntilRecorded}. */
+  long iterationsUntilSteering() {
+    return updates.iterationsUntilRecorded(iteration + 1);
+  }
+
+  /** Applies a change of the number of epochs first. */
+  boolean hasNextEpoch() {
+    var unused = applySteering(BETWEEN_EPOCHS);
+    return epochsDone < hyperparameters().epochs() && !validations.isPatienceUsedUp(epochsDone);
+  }
+
+  /** Applies the steering that is due before the next iteration, and returns it. */
+  List<AppliedSteering> applySteering() {
+    return applySteering(epoch.iterations() == 0 ? AT_EPOCHS_START : WITHIN_EPOCH);
+  }
+
+  private List<AppliedSteering> applySteering(Set<SteerableHyperparameter> keys) {
+    int begun = epoch.iterations() > 0 ? epochsDone + 1 : epochsDone;
+    List<AppliedSteering> applied = updates.applyDue(keys, iteration + 1, begun);
+    applied.forEach(listener::steeringApplied);
+    return applied;
+  }
+
+  void count(LearnedBatch batch, @Nullable Score score) {
+    iteration++;
+    items += batch.items();
+    epoch = epoch.plusBatch(batch.items(), batch.loss());
+    trainingScore = score;
+    curve.add(batch);
+    listener.batchLearned(batch, score);
+    listener.stepDone(TrainingPhase.TRAIN);
+    if (curve.isDue(epoch.iterations(), totalIterations())) {
+      reportPoint();
+    }
+  }
+
+  /** Ends the curve of a training that ends within an epoch. */
+  void completeCurve() {
+    if (!curve.isComplete()) {
+      reportPoint();
+    }
+  }
+
+  private void reportPoint() {
+    LossCurve.Point point = curve.takePoint();
+    listener.iterationReported(
+        new IterationReport(
+            epochsDone + 1,
+            hyperparameters().epochs(),
+            iteration,
+            totalIterations(),
+            point.loss(),
+            point.itemsPerSecond(),
+            trainingScore,
+            point.age()));
+  }
+
+  private long totalIterations() {
+    int epochsToCome = hyperparameters().epochs() - epochsDone;
+    return iteration - epoch.iterations() + epochsToCome * curve.iterationsPerEpoch();
+  }
+
+  /** Must be called after the epoch's validation, before the network learns more. */
+  void endEpoch(Optional<EvaluationResult> result, double seconds) {
+    long learned = epoch.items();
+    epochsDone++;
+    lastLoss = epoch.meanLoss();
+    epoch = EpochProgress.NONE;
+    validation = result;
+    result.ifPresent(now -> validations.add(epochsDone, now));
+    listener.epochDone(
+        new EpochReport(
+            epochsDone,
+            validations.isPatienceUsedUp(epochsDone) ? epochsDone : hyperparameters().epochs(),
+            iteration,
+            lastLoss,
+            validation,
+            seconds,
+            learned / Math.max(1e-9, seconds)));
+  }
+
+  /** To be called after the last epoch. */
+  void reportIfStoppedEarly(ScoreMetric metric) {
+    int planned = hyperparameters().epochs();
+    if (epochsDone < planned) {
+      int improvement = Objects.requireNonNull(validations.lastImprovement());
+      listener.stoppedEarly(
+          new EarlyStopReport(epochsDone, planned, iteration, improvement, metric));
+    }
+  }
+
+  /**
+   * The progress of the network that remains of a diverged training. It counts one iteration more
+   * than the training, so that it becomes the newest checkpoint.
+   */
+  TrainingProgress afterDivergence(long at, double loss, long keptIteration) {
+    return TrainingProgress.atEndOfEpoch(
+        Math.min(epochsDone + 1, hyperparameters().epochs()),
+        at + 1,
+        updates.applied(),
+        new TrainingProgress.Divergence(at, Double.toString(loss), keptIteration));
+  }
+}

@@ -1,0 +1,92 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.safeguard.Safeguards;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * Trains, calibrates and assesses a model as a worker does.
+ *
+ * @param share the time of the assessment as a share of that of the training
+ */
+record AssessedTraining(FinishedTraining training, Assessment assessment, double share)
+    implements AutoCloseable {
+
+  static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
+    ValidationCurve curve = new ValidationCurve();
+    TrainingListener listener =
+        new TrainingListener() {
+          @Override
+          public void epochDone(EpochReport report) {
+            report.validation().ifPresent(result -> curve.add(report.epoch(), result.loss()));
+          }
+        };
+    long start = cpuTime();
+    TrainingOutcome.Finished finished =
+        (TrainingOutcome.Finished)
+            new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+    long trained = cpuTime() - start;
+    TrainedModel model =
+        Safeguards.addTo(
+            new TrainedModel(finished.networks(), provenance), job, finished.heldOut(), () -> {});
+    FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
+    long before = cpuTime();
+    Assessment assessment = Assessor.assess(training, curve).orElseThrow();
+    return new AssessedTraining(training, assessment, (double) (cpuTime() - before) / trained);
+  }
+
+  /** Stores items as one chunk. */
+  static SplitData split(List<ItemScan.Item> items, ModelProvenance model) {
+    ItemShape shape = new ItemShape(model.itemShape());
+    ByteBuffer raw = ByteBuffer.allocate(items.size() * (Short.BYTES + Float.BYTES * shape.size()));
+    for (ItemScan.Item item : items) {
+      raw.putShort((short) item.label());
+      IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.numbers()[at]));
+    }
+    ChunkCodec codec =
+        new ChunkCodec(
+            shape, NumberFormat.FLOAT, NumberLabel.limit(model.classes(), model.preparation()));
+    return new InMemorySplitData(List.of(codec.unpack(raw.array())));
+  }
+
+  Estimate estimate() {
+    return Objects.requireNonNull(assessment.estimate());
+  }
+
+  /** The score of the model on other items. */
+  double score(List<ItemScan.Item> items) {
+    double error =
+        Mean.errorOf(new NetworkAnswers(training).judged(training.model().networks(), items))
+            .value();
+    return estimate().score().metric().isShare() ? 1 - error : error;
+  }
+
+  @Override
+  public void close() {
+    training.model().release();
+  }
+
+  private static long cpuTime() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  }
+}

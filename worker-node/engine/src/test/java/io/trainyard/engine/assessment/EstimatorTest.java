@@ -1,0 +1,92 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.data.item.Split;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EstimatorTest {
+
+  @Test
+  void independentItemsCountFully() {
+    List<JudgedAnswer> answers = answers(200, item -> item % 10 == 0);
+
+    assertThat(inGroupsOf(1).ofTestItems(answers)).isEqualTo(Estimate.ofAccuracy(0.9, 1, 200, 200));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 0.2", "30, 0.05", "60, 0.4"})
+  void theIntervalHoldsForNewPatientsWhoseRowsAreWrongTogether(int patients, double hard) {
+    Random random = new Random(patients);
+    double truth = 1 - (0.9 * hard + 0.02 * (1 - hard));
+    int heldByGroups = 0;
+    int heldByRows = 0;
+    for (int sample = 0; sample < 300; sample++) {
+      double[] wrong = random.doubles(patients).map(draw -> draw < hard ? 0.9 : 0.02).toArray();
+      List<JudgedAnswer> answers =
+          answers(20 * patients, item -> random.nextDouble() < wrong[item / 20]);
+      heldByGroups += holds(inGroupsOf(20).ofTestItems(answers), truth);
+      heldByRows += holds(inGroupsOf(1).ofTestItems(answers), truth);
+    }
+    assertThat(heldByGroups / 300.0).isGreaterThan(0.9);
+    assertThat(heldByRows / 300.0).isLessThan(0.6);
+  }
+
+  @Test
+  void fewGroupsWithoutAMistakePromiseLittle() {
+    assertThat(inGroupsOf(100).ofTestItems(answers(500, item -> false)).low())
+        .isCloseTo(0.57, within(0.01));
+  }
+
+  @Test
+  void foldsWidenTheIntervalAndTheirMeanRaisesItsGoodEnd() {
+    List<JudgedAnswer> answers = answers(200, item -> item % 5 == 0);
+    Estimate plain = inGroupsOf(1).ofTestItems(answers);
+    Estimate folds = inGroupsOf(1).ofFolds(answers, 0);
+
+    Estimate averaged = inGroupsOf(1).ofFolds(answers, 0.02);
+
+    assertThat(folds.low()).isLessThan(plain.low()).isEqualTo(averaged.low());
+    assertThat(averaged.high()).isEqualTo(folds.high() + 0.04);
+    assertThat(averaged.value()).isEqualTo(0.8);
+  }
+
+  @Test
+  void numbersAreComparedWithTheMedianOfTheTraining() {
+    List<JudgedAnswer> answers =
+        List.of(
+            new JudgedAnswer.OfNumber(new Position(Split.TEST, 0), 1, 10, 13, 0),
+            new JudgedAnswer.OfNumber(new Position(Split.TEST, 1), 2, 30, 26, 0));
+
+    Estimate estimate = new Estimator(position -> (int) position.index(), 50).ofTestItems(answers);
+
+    assertThat(List.of(estimate.value(), estimate.baseline())).containsExactly(3.5, 30.0);
+    assertThat(estimate.rmse()).isEqualTo(Math.sqrt(12.5));
+    assertThat(estimate.r2()).isEqualTo(0.875);
+  }
+
+  private static int holds(Estimate estimate, double truth) {
+    return estimate.low() <= truth && truth <= estimate.high() ? 1 : 0;
+  }
+
+  private static Estimator inGroupsOf(int size) {
+    return new Estimator(position -> (int) position.index() / size, 0);
+  }
+
+  private static List<JudgedAnswer> answers(int count, Predicate<Integer> wrong) {
+    return IntStream.range(0, count)
+        .<JudgedAnswer>mapToObj(
+            item ->
+                new JudgedAnswer.OfClass(
+                    new Position(Split.TEST, item), 0, wrong.test(item) ? 1 : 0, 1, 0))
+        .toList();
+  }
+}

@@ -1,0 +1,201 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.data.item.ItemShape;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each finding with a training that provokes it, and with one that is alike but lacks its cause.
+ */
+class FindingsTest {
+
+  @Test
+  void goodModelsGetNone() throws IOException {
+    assertThat(codes(SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)))).isEmpty();
+    assertThat(
+            codes(
+                SampleTraining.table(
+                    4, 1, (x, random) -> price(100 * x[0] + 10 * random.nextGaussian()))))
+        .isEmpty();
+  }
+
+  @Test
+  void randomLabelsAreNoBetterThanGuessingButAWeakSignalIs() throws IOException {
+    assertThat(codes(SampleTraining.table(4, 2, SampleTraining.clusters(2, 0))))
+        .startsWith("NO_BETTER_THAN_GUESSING")
+        .doesNotContain("MORE_DATA_WOULD_HELP", "TOO_FEW_EPOCHS");
+    assertThat(codes(SampleTraining.table(4, 1, (x, random) -> price(100 * random.nextGaussian()))))
+        .startsWith("NO_BETTER_THAN_GUESSING");
+    assertThat(codes(SampleTraining.table(4, 2, SampleTraining.clusters(2, 0.8f))))
+        .doesNotContain("NO_BETTER_THAN_GUESSING");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0.01", "3, 0.002", "20, 0.0002"})
+  void aTrainingThatEndsWhileItImprovesHasTooFewEpochs(int epochs, double rate) throws IOException {
+    SampleTraining training = SampleTraining.table(6, 4, SampleTraining.clusters(4, 2.5f));
+
+    assertThat(find(training.learning(epochs, rate), FindingCode.TOO_FEW_EPOCHS).remedy())
+        .isEqualTo(Remedy.moreEpochs(Math.max(10, epochs)));
+    assertThat(codes(training.learning(20, 0.01))).doesNotContain("TOO_FEW_EPOCHS");
+  }
+
+  @Test
+  void aFewIterationsWithoutAResultAreTooFew() throws IOException {
+    SampleTraining training = SampleTraining.table(6, 4, SampleTraining.clusters(4, 2.5f));
+
+    assertThat(find(training.learning(1, 0.001), FindingCode.TOO_FEW_ITERATIONS).text())
+        .contains("its epoch had only 13 iterations");
+    assertThat(codes(training.learning(3, 0.05))).doesNotContain("TOO_FEW_ITERATIONS");
+  }
+
+  @Test
+  void aTrainingThatHasHardlyBegunDoesNotOverfit() throws IOException {
+    SampleTraining training =
+        SampleTraining.table(60, 2, SampleTraining.clusters(2, 1.2f)).sizes(60, 400);
+
+    assertThat(codes(training.learning(10, 0.01)))
+        .contains("TOO_FEW_ITERATIONS")
+        .doesNotContain("OVERFITTING");
+    assertThat(codes(training.learning(60, 0.01))).contains("OVERFITTING");
+  }
+
+  @Test
+  void aLongTrainingOnNoisyItemsOverfitsUntilTheRemedyIsApplied() throws IOException {
+    SampleTraining training =
+        SampleTraining.table(20, 2, SampleTraining.clusters(2, 1.2f))
+            .sizes(300, 400)
+            .learning(60, 0.003);
+
+    Finding finding = find(training, FindingCode.OVERFITTING);
+
+    assertThat(finding.text())
+        .containsPattern("gets (9.|100) % of them right, but only 7. % of others");
+    assertThat(codes(training.with(finding.remedy().request()))).doesNotContain("OVERFITTING");
+  }
+
+  @Test
+  void numbersCanOverfitToo() throws IOException {
+    SampleTraining training =
+        SampleTraining.table(20, 1, (x, random) -> price(70 * x[0] + 70 * random.nextGaussian()));
+
+    assertThat(codes(training.sizes(150, 400).learning(100, 0.01))).contains("OVERFITTING_NUMBERS");
+  }
+
+  @Test
+  void aRareClassIsMissedUntilItGetsMoreWeight() throws IOException {
+    SampleTraining training =
+        SampleTraining.table(
+                3,
+                2,
+                (x, random) -> {
+                  int label = random.nextInt(12) == 0 ? 1 : 0;
+                  x[0] += 1.5f * label;
+                  return label;
+                })
+            .sizes(800, 800)
+            .learning(10, 0.01);
+
+    Assessment before = training.assess();
+    Assessment after = training.with(before.findings().get(0).remedy().request()).assess();
+
+    assertThat(before.findings()).extracting(Finding::code).containsExactly("RARE_CLASS_MISSED");
+    assertThat(before.findings().get(0).values()).startsWith("class 1");
+    assertThat(after.findings()).isEmpty();
+    assertThat(after.classes().get(1).recall()).isGreaterThan(0.6);
+  }
+
+  @Test
+  void aRareClassThatIsFoundIsNoFinding() throws IOException {
+    SampleTraining training = SampleTraining.table(3, 2, (x, random) -> x[0] > 1.4 ? 1 : 0);
+
+    assertThat(codes(training)).isEmpty();
+  }
+
+  @Test
+  void twoAlikeClassesAreConfusedButEvenMistakesAreNot() throws IOException {
+    SampleTraining alike =
+        SampleTraining.table(
+            5,
+            4,
+            (x, random) -> {
+              int label = random.nextInt(4);
+              x[Math.min(label, 2)] += 5;
+              return label;
+            });
+
+    assertThat(find(alike, FindingCode.CLASSES_CONFUSED).values()).startsWith("class 2", "class 3");
+    assertThat(codes(SampleTraining.table(5, 4, SampleTraining.clusters(4, 1.5f))))
+        .doesNotContain("CLASSES_CONFUSED");
+  }
+
+  @Test
+  void moreDataHelpsAnIntricateRuleButNotNoise() throws IOException {
+    SampleTraining.Items squares =
+        (x, random) -> Math.floorMod((int) (Math.floor(1.2 * x[0]) + Math.floor(1.2 * x[1])), 2);
+    SampleTraining intricate =
+        SampleTraining.table(2, 2, squares).with(Map.of("units", List.of(64, 64), "keep", "best"));
+
+    assertThat(codes(intricate.sizes(200, 400).learning(150, 0.01)))
+        .contains("MORE_DATA_WOULD_HELP");
+    assertThat(
+            codes(
+                SampleTraining.table(2, 2, SampleTraining.clusters(2, 1))
+                    .sizes(200, 400)
+                    .learning(150, 0.01)))
+        .doesNotContain("MORE_DATA_WOULD_HELP");
+  }
+
+  @Test
+  void aPretrainedEncoderHelpsWithPhotosThatAreLearnedBadly() throws IOException {
+    assertThat(
+            find(pictures(PicturePreparation.Fit.PAD, 3), FindingCode.PRETRAINED_WOULD_HELP)
+                .remedy()
+                .command("run"))
+        .contains("trainyard train --dataset dddddddddddd --encoder dinov2-small");
+    assertThat(codes(pictures(PicturePreparation.Fit.PAD, 100))).isEmpty();
+    assertThat(codes(pictures(PicturePreparation.Fit.DRAWING, 3)))
+        .doesNotContain("PRETRAINED_WOULD_HELP");
+  }
+
+  private static SampleTraining pictures(PicturePreparation.Fit fit, float distance) {
+    return new SampleTraining(
+            ItemShape.of(24, 24, 3),
+            2,
+            new PicturePreparation(fit),
+            SampleTraining.clusters(2, distance))
+        .sizes(100, 60)
+        .learning(6, 0.003);
+  }
+
+  private static int price(double offset) {
+    return SampleTraining.PRICE.levels().levelOf(500 + offset);
+  }
+
+  private static List<String> codes(SampleTraining training) throws IOException {
+    return training.assess().findings().stream().map(Finding::code).toList();
+  }
+
+  private static Finding find(SampleTraining training, FindingCode code) throws IOException {
+    List<Finding> findings = training.assess().findings();
+    assertThat(findings)
+        .hasSizeLessThanOrEqualTo(Finding.MAX_PER_RUN)
+        .extracting(Finding::code)
+        .contains(code.name());
+    return findings.stream()
+        .filter(finding -> finding.code().equals(code.name()))
+        .findFirst()
+        .orElseThrow();
+  }
+}

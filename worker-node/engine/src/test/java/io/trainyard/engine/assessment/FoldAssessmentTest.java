@@ -1,0 +1,109 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.data.item.ItemGroups;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class FoldAssessmentTest {
+
+  private static final Map<String, Object> FOLDS = Map.of("folds", 5L);
+
+  @Test
+  void everyItemCountsOnceAndTheIntervalHoldsTheScoreOnNewItems() throws IOException {
+    SampleTraining sample =
+        SampleTraining.table(4, 3, SampleTraining.clusters(3, 2)).with(FOLDS).learning(8, 0.01);
+
+    try (AssessedTraining run = sample.sizes(200, 50).train(UnaryOperator.identity())) {
+      assertThat(run.estimate().items()).isEqualTo(300);
+      assertThat(run.score(sample.sizes(0, 3000).items(Split.TEST)))
+          .isBetween(run.estimate().low(), run.estimate().high());
+    }
+  }
+
+  @Test
+  void aSplitByTimeIsJudgedByItsLatestItems() throws IOException {
+    ItemGroups byTime = new ItemGroups(IntStream.range(0, 300).toArray(), 200, 50, true);
+    SampleTraining sample =
+        SampleTraining.table(4, 3, SampleTraining.clusters(3, 2))
+            .with(FOLDS)
+            .learning(3, 0.01)
+            .sizes(200, 50);
+
+    try (AssessedTraining run = sample.train(job -> job.withGroups(byTime))) {
+      assertThat(run.estimate().items()).isEqualTo(50);
+    }
+  }
+
+  @Test
+  void aClearlyHarderTestSetIsNotDrownedInTheFolds() throws IOException {
+    SampleTraining easy =
+        SampleTraining.table(4, 3, SampleTraining.clusters(3, 5))
+            .with(FOLDS)
+            .learning(8, 0.01)
+            .sizes(200, 50);
+    SplitData hard =
+        SampleTraining.table(4, 3, SampleTraining.clusters(3, 1)).sizes(0, 50).split(Split.TEST);
+
+    try (AssessedTraining run =
+        easy.train(
+            job ->
+                TrainingJob.of(
+                    job.layout(), job.hyperparameters(), job.training(), job.validation(), hard))) {
+      assertThat(run.estimate().items()).isEqualTo(50);
+      assertThat(run.estimate().high()).isLessThan(0.85);
+    }
+  }
+
+  @Test
+  void theRowsOfAFoldAreShuffledForTheNetworkThatDidNotLearnThem() throws IOException {
+    SampleTraining noise =
+        SampleTraining.table(8, 2, SampleTraining.clusters(2, 0))
+            .with(FOLDS)
+            .learning(120, 0.01)
+            .sizes(80, 20);
+
+    try (AssessedTraining run = noise.train(UnaryOperator.identity())) {
+      assertThat(run.score(noise.items(Split.TRAINING))).isGreaterThan(0.9);
+      assertThat(run.assessment().importance()).hasSize(8).allMatch(column -> column.loss() < 0.1);
+    }
+  }
+
+  @Test
+  void theGainOfAveragingIsTheErrorThatItSavesOnTheTestItems() throws IOException {
+    SampleTraining sample =
+        SampleTraining.table(
+                10,
+                1,
+                (x, random) ->
+                    SampleTraining.PRICE
+                        .levels()
+                        .levelOf(500 + 60 * x[0] + 50 * random.nextGaussian()))
+            .with(FOLDS)
+            .learning(60, 0.01)
+            .sizes(100, 100);
+
+    try (AssessedTraining run = sample.train(UnaryOperator.identity())) {
+      NetworkAnswers answers = new NetworkAnswers(run.training());
+      List<ItemScan.Item> fresh = sample.items(Split.TEST);
+      double single =
+          run.training().model().networks().stream()
+              .mapToDouble(network -> Mean.errorOf(answers.judged(List.of(network), fresh)).value())
+              .average()
+              .orElseThrow();
+
+      assertThat(AveragingGain.of(run.training(), answers))
+          .isGreaterThan(0.03)
+          .isCloseTo(1 - run.score(fresh) / single, within(1e-4));
+    }
+  }
+}

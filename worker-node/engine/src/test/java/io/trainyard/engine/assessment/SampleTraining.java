@@ -1,0 +1,160 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.SoftwareVersions;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Trains a small MLP on generated items, and assesses it. */
+final class SampleTraining {
+
+  static final NumberLabel PRICE =
+      new NumberLabel(
+          500,
+          new NumberLabel.Levels(-500, 1500, 500, 1000),
+          new NumberLabel.Targets(0, 1000, null, 500, 100));
+
+  /** Gives the stored label for random normal numbers, and may change them. */
+  @FunctionalInterface
+  interface Items {
+    int label(float[] numbers, Random random);
+  }
+
+  private final ItemShape shape;
+  private final int classes;
+  private final Preparation preparation;
+  private final Items items;
+  private final Map<String, Object> settings = new HashMap<>(Map.of("units", List.of(32)));
+  private int epochs = 30;
+  private double learningRate = 0.01;
+  private int training = 400;
+  private int heldOut = 400;
+
+  SampleTraining(ItemShape shape, int classes, Preparation preparation, Items items) {
+    this.shape = shape;
+    this.classes = classes;
+    this.preparation = preparation;
+    this.items = items;
+  }
+
+  /** With the columns x0, x1 and so on; one class means that the label is a {@link #PRICE}. */
+  static SampleTraining table(int columns, int classes, Items items) {
+    return table(
+        IntStream.range(0, columns).mapToObj(i -> number("x" + i)).toList(), classes, items);
+  }
+
+  static SampleTraining table(List<InputColumn> inputs, int classes, Items items) {
+    TablePreparation table =
+        new TablePreparation(
+            inputs,
+            inputs.stream().map(InputColumn::name).toList(),
+            true,
+            null,
+            null,
+            null,
+            classes == 1 ? PRICE : null);
+    return new SampleTraining(ItemShape.of(table.itemSize()), classes, table, items);
+  }
+
+  static InputColumn number(String name) {
+    return new InputColumn.NumberInput(
+        name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1");
+  }
+
+  /** Each class raises one number by the distance. */
+  static Items clusters(int classes, float distance) {
+    return (numbers, random) -> {
+      int label = random.nextInt(classes);
+      numbers[label] += distance;
+      return label;
+    };
+  }
+
+  SampleTraining learning(int count, double rate) {
+    epochs = count;
+    learningRate = rate;
+    return this;
+  }
+
+  /** The validation and the test split each have so many held-out items. */
+  SampleTraining sizes(int trainingItems, int heldOutItems) {
+    training = trainingItems;
+    heldOut = heldOutItems;
+    return this;
+  }
+
+  SampleTraining with(Map<String, Object> more) {
+    settings.putAll(more);
+    return this;
+  }
+
+  Assessment assess() throws IOException {
+    try (AssessedTraining run = train(UnaryOperator.identity())) {
+      return run.assessment();
+    }
+  }
+
+  AssessedTraining train(UnaryOperator<TrainingJob> change) throws IOException {
+    ModelProvenance model = provenance();
+    TrainingJob job =
+        TrainingJob.of(
+            model.layout(),
+            model.hyperparameters(),
+            split(Split.TRAINING),
+            split(Split.VALIDATION),
+            split(Split.TEST));
+    return AssessedTraining.of(model, change.apply(job));
+  }
+
+  private ModelProvenance provenance() {
+    Hyperparameters chosen = new Hyperparameters(epochs, 32, learningRate, 1, settings);
+    List<String> names = IntStream.range(0, classes).mapToObj(i -> "class " + i).toList();
+    return new ModelProvenance(
+        ModelType.MLP,
+        "d".repeat(64),
+        false,
+        shape.dimensions(),
+        classes,
+        names,
+        chosen,
+        epochs,
+        0,
+        SoftwareVersions.current(),
+        preparation);
+  }
+
+  /** The numbers and the label of each item of a split. */
+  List<ItemScan.Item> items(Split split) {
+    int count = split == Split.TRAINING ? training : heldOut;
+    Random random = new Random(1000L * split.name().hashCode());
+    List<ItemScan.Item> made = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      float[] numbers = new float[shape.size()];
+      IntStream.range(0, numbers.length).forEach(at -> numbers[at] = (float) random.nextGaussian());
+      made.add(new ItemScan.Item(new Position(split, i), items.label(numbers, random), numbers));
+    }
+    return made;
+  }
+
+  SplitData split(Split split) {
+    return AssessedTraining.split(items(split), provenance());
+  }
+}

@@ -1,0 +1,82 @@
+package io.trainyard.engine.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.architecture.NetworkArchitecture;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.Evaluator;
+import io.trainyard.engine.targets.Numbers;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NumberLearningTest {
+  private static final NumberLabel LABEL =
+      new NumberLabel(
+          20,
+          new NumberLabel.Levels(0, 100, 20, 10),
+          new NumberLabel.Targets(0, 100, null, 20, 10));
+  private static final Numbers NUMBERS = new Numbers(LABEL);
+
+  private static Batch batch(double... values) {
+    Batch batch = new Batch(values.length, new int[] {0});
+    for (double value : values) {
+      batch.add(new float[] {(float) value / 30});
+      batch.labels()[batch.items() - 1] = LABEL.levels().levelOf(value);
+    }
+    return batch;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "tabular"})
+  void theFastPathLearnsLikeDl4j(String recipe) {
+    Hyperparameters settings =
+        new Hyperparameters(
+            1,
+            3,
+            0.001,
+            7L,
+            Map.of("optimizer", "sgd", "recipe", recipe, "units", List.of(40, 20)));
+    NetworkLayout layout =
+        new NetworkLayout(
+            ModelType.MLP,
+            ItemShape.of(1),
+            NUMBERS,
+            NetworkArchitecture.of(ModelType.MLP, settings));
+    Network fast = Network.initialise(layout, settings);
+    Network reference = Network.withDl4jLayers(layout, settings);
+    Batch batch = batch(10, 20, 60);
+
+    for (int step = 0; step < 3; step++) {
+      assertThat(fast.learn(batch)).isCloseTo(reference.learn(batch), within(1e-4));
+    }
+    assertThat(fast.isFast()).isTrue();
+    assertThat(fast.parameters()).containsExactly(reference.parameters(), within(1e-5f));
+  }
+
+  @Test
+  void statesErrorsInTheUnitOfTheLabel() {
+    Evaluator evaluator = NUMBERS.newEvaluator();
+    evaluator.add(batch(10, 20, 60), new float[] {-1, 0.3f, 3.6f});
+    EvaluationResult result = evaluator.result();
+    NumberErrors errors = Objects.requireNonNull(result.errors());
+
+    assertThat(errors.error()).isCloseTo(7 / 3.0, within(0.01));
+    assertThat(errors.rmse()).isCloseTo(Math.sqrt(25 / 3.0), within(0.01));
+    assertThat(errors.r2()).isCloseTo(1 - 25 / 1400.0, within(1e-4));
+    assertThat(errors.baselineError()).isCloseTo(50 / 3.0, within(0.01));
+    assertThat(result.margin())
+        .as("few residuals give a wider range than the largest")
+        .isGreaterThan(0.4);
+  }
+}

@@ -1,0 +1,110 @@
+package io.trainyard.engine.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.run.ModelType;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SeveralNetworksTest {
+
+  private static final List<byte[]> ITEMS = List.of(item(3), item(5));
+
+  @TempDir Path folder;
+
+  private final TrainedModel model =
+      new TrainedModel(
+          IntStream.range(0, 3).mapToObj(SeveralNetworksTest::network).toList(),
+          ModelFileTest.provenance(ModelType.LSTM));
+
+  @Test
+  void answersWithTheMeanOfItsNetworks() {
+    double[] alone =
+        model.networks().stream()
+            .mapToDouble(one -> new TrainedModel(one, model.provenance()).predict(ITEMS)[1][4])
+            .toArray();
+
+    assertThat(alone).doesNotHaveDuplicates();
+    assertThat((double) model.predict(ITEMS)[1][4])
+        .isCloseTo((alone[0] + alone[1] + alone[2]) / 3, within(1e-6));
+  }
+
+  @Test
+  void answersTheSameAfterWritingAndReading() throws IOException {
+    TrainedModel calibrated = model.with(model.provenance().withTemperature(0.5));
+    Path file = written(calibrated);
+
+    assertThat(ModelFile.check(file).networkCount()).isEqualTo(3);
+    assertThat(ModelFile.read(file).predict(ITEMS)).isDeepEqualTo(calibrated.predict(ITEMS));
+    assertThat(ModelFile.readForPrediction(file).predict(ITEMS))
+        .isDeepEqualTo(calibrated.predict(ITEMS));
+    assertThat(ModelFile.readState(file, 2).parameters().toArray())
+        .isEqualTo(model.networks().get(2).parameters());
+  }
+
+  @Test
+  void refusesAFileThatLacksANetwork() throws IOException {
+    Path file = written(model);
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      Files.delete(zip.getPath("coefficients-3.bin"));
+    }
+
+    assertThatThrownBy(() -> ModelFile.check(file))
+        .hasMessage("The model file lacks the entry coefficients-3.bin.");
+  }
+
+  @Test
+  void refusesAFileWithMoreNetworksThanItStates() throws IOException {
+    Path file = written(model);
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      Files.copy(zip.getPath("coefficients-3.bin"), zip.getPath("coefficients-4.bin"));
+    }
+
+    assertThatThrownBy(() -> ModelFile.check(file)).hasMessageContaining("coefficients-4.bin");
+  }
+
+  @Test
+  void carriesAnAttachment() throws IOException {
+    assertThat(ModelFile.readAttachment(written(model), Attachment.ASSESSMENT, Note.class))
+        .isEmpty();
+
+    Path file =
+        written(
+            model.with(Attachment.ASSESSMENT, "{\"items\":7}".getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(ModelFile.readAttachment(file, Attachment.ASSESSMENT, Note.class))
+        .contains(new Note(7));
+    assertThatThrownBy(() -> ModelFile.readAttachment(file, Attachment.ASSESSMENT, String[].class))
+        .hasMessage("The model file has an unreadable assessment.json.");
+  }
+
+  record Note(int items) {}
+
+  private Path written(TrainedModel content) throws IOException {
+    Path file = folder.resolve("model.zip");
+    ModelFile.write(content, file);
+    return file;
+  }
+
+  private static Network network(int seed) {
+    Network network = RandomBatches.network(ModelType.LSTM);
+    network.learn(RandomBatches.batch(network, 2, seed));
+    return network;
+  }
+
+  private static byte[] item(int step) {
+    byte[] item = new byte[784];
+    IntStream.range(0, item.length).forEach(i -> item[i] = (byte) (i * step));
+    return item;
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.engine.safeguard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Temperature;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TemperatureFitterTest {
+
+  private final Random random = new Random(5);
+
+  /** An answer whose true probabilities are distorted by a temperature. */
+  private HeldOutAnswer answer(double distortion) {
+    float[] truth = {(float) (3 * random.nextGaussian()), 0, (float) random.nextGaussian()};
+    new Classes(3).activate(truth, 0);
+    double draw = random.nextDouble();
+    int label = draw < truth[0] ? 0 : draw < truth[0] + truth[1] ? 1 : 2;
+    return new HeldOutAnswer(Split.TEST, 0, label, Temperature.apply(truth, distortion));
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.3, 1, 3})
+  void undoesADistortion(double distortion) {
+    List<HeldOutAnswer> answers = Stream.generate(() -> answer(distortion)).limit(4000).toList();
+
+    assertThat(TemperatureFitter.fit(answers) * distortion).isCloseTo(1, within(0.1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(floats = {0.9f, 0.9999f})
+  void fewAnswersWithoutAMistakeDoNotMakeCertain(float sure) {
+    float[] answer = {sure, 1 - sure};
+
+    double fitted =
+        TemperatureFitter.fit(Collections.nCopies(18, new HeldOutAnswer(Split.TEST, 0, 0, answer)));
+
+    assertThat(Temperature.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
+  }
+
+  @Test
+  void theMeanOfNetworksThatDisagreeBecomesAsSureAsTheyAre() {
+    float[] first = {0.9f, 0.1f};
+    NetworkAnswers answers =
+        new NetworkAnswers(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
+
+    double fitted = TemperatureFitter.forMean(1, answers);
+
+    assertThat(answers.means().get(0)[0]).isCloseTo(0.7f, within(1e-6f));
+    assertThat(Temperature.apply(answers.means().get(0), fitted)[0])
+        .isCloseTo(0.9f, within(0.005f));
+  }
+
+  @Test
+  void certainMistakesGiveTheHighestTemperature() {
+    double fitted =
+        TemperatureFitter.fit(List.of(new HeldOutAnswer(Split.TEST, 0, 1, new float[] {1, 0})));
+
+    assertThat(fitted).isBetween(0.99 * Temperature.HIGHEST, Temperature.HIGHEST);
+  }
+}

@@ -1,0 +1,74 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.FoldLearner;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Decides whether a run on a dataset gets folds, and checks those that a user asks for. */
+record FoldChoice(TrainingData data) {
+  private static final int USUAL_FOLDS = 5;
+
+  /** With more training and validation items, one network is nearly as good as five. */
+  private static final int MOST_ITEMS = 10_000;
+
+  /** 100 MB as floats, which a worker holds in memory unless it is given unusually little. */
+  private static final long MOST_NUMBERS = 25_000_000;
+
+  /**
+   * Adds folds to the choice for a table or for embeddings, unless their number is given.
+   *
+   * @param effective the chosen settings with those that the user has given
+   */
+  Recommendation addTo(Recommendation chosen, GivenSettings given, Hyperparameters effective) {
+    boolean fast = data.isTable() || Encoder.of(effective).isPresent();
+    long items = data.view().trainingItems() + data.view().validationItems();
+    if (!fast
+        || items > MOST_ITEMS
+        || given.values().containsKey(HyperparameterCatalog.FOLDS.key())) {
+      return chosen;
+    }
+    NetworkLayout layout = data.layout(chosen.model(), effective);
+    long folds =
+        Math.min(USUAL_FOLDS, Math.min(data.manifest().maxFolds(), FoldLearner.mostFolds(layout)));
+    boolean held = data.view().items() * layout.itemShape().size() <= MOST_NUMBERS;
+    return folds < 2 || !held ? chosen : with(chosen, folds);
+  }
+
+  private static Recommendation with(Recommendation chosen, long folds) {
+    Hyperparameters was = chosen.hyperparameters();
+    Map<String, Object> additional = new HashMap<>(was.additional());
+    additional.put(HyperparameterCatalog.FOLDS.key(), folds);
+    return new Recommendation(
+        chosen.model(),
+        new Hyperparameters(
+            was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
+        ChoiceSentence.append(chosen.choice(), ChoiceSentence.TRAINS_FOLDS.with(folds)));
+  }
+
+  /** Throws INVALID_HYPERPARAMETER if the dataset or the workers cannot have the run's folds. */
+  void check(RunSpec spec) {
+    int folds = spec.hyperparameters().folds();
+    if (folds == 1) {
+      return;
+    }
+    long groups = data.manifest().maxFolds();
+    if (folds > groups) {
+      throw TrainyardException.ofField(
+              ErrorCode.INVALID_HYPERPARAMETER,
+              HyperparameterCatalog.FOLDS.key(),
+              "folds can be at most %d for this dataset: each needs items of its own."
+                  .formatted(groups))
+          .withReason(ReasonCode.FOLDS_NEED_ITEMS, groups);
+    }
+    FoldLearner.checkFits(data.layout(spec.model(), spec.hyperparameters()), folds);
+  }
+}

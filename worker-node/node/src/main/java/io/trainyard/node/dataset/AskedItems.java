@@ -1,0 +1,109 @@
+package io.trainyard.node.dataset;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.StoredOrigins;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.origin.OriginPage;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * Shows the items at given positions of a split as the user knows them. Reads each blob once, and
+ * holds one of a kind in memory. Blocking.
+ */
+record AskedItems(DatasetManifest manifest, Split split, Function<String, byte[]> blobs) {
+  /** In the order of the positions. Throws INVALID_REQUEST if the split has no such item. */
+  List<ItemSample> at(List<Long> positions, int pictureSide) throws IOException {
+    SplitChunks chunks = SplitChunks.of(manifest, split);
+    positions.forEach(position -> check(position, chunks.split().items()));
+    TreeSet<Long> ascending = new TreeSet<>(positions);
+    Map<Long, ItemOrigin> origins = origins(ascending);
+    Latest<Chunk> read =
+        new Latest<>(
+            number ->
+                CachedChunkSource.codecOf(manifest)
+                    .unpack(blobs.apply(chunks.split().chunks().get(number))));
+    Map<Long, ItemSample> samples = new HashMap<>();
+    for (long position : ascending) {
+      Chunk chunk = read.get((int) (position / chunks.itemsPerChunk()));
+      int index = (int) (position % chunks.itemsPerChunk());
+      samples.put(
+          position, KnownItem.of(chunk, index, manifest, origins.get(position), pictureSide));
+    }
+    return positions.stream().map(samples::get).toList();
+  }
+
+  private static void check(long position, long items) {
+    if (position < 0 || position >= items) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "item",
+          "The split has %d items, counted from 0, so there is no item %d."
+              .formatted(items, position));
+    }
+  }
+
+  private Map<Long, ItemOrigin> origins(TreeSet<Long> positions) {
+    StoredOrigins stored = manifest.origins();
+    if (stored == null) {
+      return Map.of();
+    }
+    Latest<int[]> order = new Latest<>(new IntPages(stored.order(), manifest.items(), blobs)::page);
+    Map<Integer, Long> byOrigin = new TreeMap<>();
+    for (long position : positions) {
+      int item = Math.toIntExact(itemsBefore() + position);
+      byOrigin.put(order.get(item / IntPages.PER_PAGE)[item % IntPages.PER_PAGE], position);
+    }
+    Latest<OriginPage> pages =
+        new Latest<>(number -> new OriginPage(blobs.apply(stored.pages().get(number).blob())));
+    Map<Long, ItemOrigin> origins = new HashMap<>();
+    byOrigin.forEach((origin, position) -> origins.put(position, find(origin, stored, pages)));
+    return origins;
+  }
+
+  private static ItemOrigin find(int origin, StoredOrigins stored, Latest<OriginPage> pages) {
+    int page = 0;
+    int index = origin;
+    while (index >= stored.pages().get(page).items()) {
+      index -= stored.pages().get(page++).items();
+    }
+    return pages.get(page).get(index);
+  }
+
+  private long itemsBefore() {
+    return switch (split) {
+      case TRAINING -> 0;
+      case VALIDATION -> manifest.training().items();
+      case TEST -> manifest.training().items() + manifest.validation().items();
+    };
+  }
+
+  /** Keeps what it read last. */
+  private static final class Latest<T> {
+    private final IntFunction<T> reader;
+    private Map<Integer, T> held = Map.of();
+
+    Latest(IntFunction<T> reader) {
+      this.reader = reader;
+    }
+
+    T get(int number) {
+      if (!held.containsKey(number)) {
+        held = Map.of(number, reader.apply(number));
+      }
+      return Objects.requireNonNull(held.get(number));
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.engine.train.FoldJob;
+import io.trainyard.engine.train.FoldLearner;
+import io.trainyard.engine.train.FoldResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The jobs of another worker's folds. It keeps the dataset for as long as any are posted. */
+public final class FoldHelp implements SharedJobs {
+  /** An iteration can take less time than the request to Redis that a step makes. */
+  private static final long STEP_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final FoldStore store;
+  private final Function<Runnable, FoldLearner> loader;
+  private final LongSupplier nanoTime;
+  private @Nullable FoldLearner learner;
+
+  /** The loader loads the dataset, and meanwhile calls the step that it is given. */
+  public FoldHelp(JobBoard board, Function<Runnable, FoldLearner> loader, LongSupplier nanoTime) {
+    this.store = board.foldStore();
+    this.loader = loader;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Workers of other versions post on other boards. */
+  @Override
+  public boolean contains(String job) {
+    return true;
+  }
+
+  @Override
+  public Optional<String> doneBy(String job) {
+    return store.workerOf(job);
+  }
+
+  @Override
+  public void prepare(Runnable step) {
+    if (learner == null) {
+      learner = loader.apply(step);
+    }
+  }
+
+  /** A job whose start is gone is left to the owner, who has it. */
+  @Override
+  public void run(String name, Runnable step) {
+    store
+        .job(name)
+        .flatMap(job -> learn(Objects.requireNonNull(learner), job, () -> false, step, nanoTime))
+        .ifPresent(result -> store.putResult(name, result));
+  }
+
+  /** Does a job, and calls the step a few times a second. Returns empty if stopped. */
+  static Optional<FoldResult> learn(
+      FoldLearner learner,
+      FoldJob job,
+      BooleanSupplier stopped,
+      Runnable step,
+      LongSupplier nanoTime) {
+    AtomicLong lastStep = new AtomicLong(nanoTime.getAsLong());
+    try {
+      return learner.learn(
+          job,
+          () -> {
+            if (nanoTime.getAsLong() - lastStep.get() >= STEP_NANOS) {
+              step.run();
+              lastStep.set(nanoTime.getAsLong());
+            }
+            return stopped.getAsBoolean();
+          });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    learner = null;
+  }
+}

@@ -1,0 +1,135 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.engine.train.FoldJob;
+import io.trainyard.engine.train.FoldLearner;
+import io.trainyard.engine.train.FoldResult;
+import io.trainyard.engine.train.FoldWorkers;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Shares the jobs of an attempt's folds with free workers. For the training thread. */
+public final class RemoteFolds implements FoldWorkers {
+  private final FoldStore store;
+  private final FoldLearner learner;
+  private final JobOwner owner;
+  private final FoldContributions contributions;
+  private final Consumer<RunWorkers> onMeasured;
+  private final LongSupplier nanoTime;
+  private final Map<String, FoldJob> open = new LinkedHashMap<>();
+  private final Set<String> stored = new HashSet<>();
+  private final Map<String, FoldResult> results = new LinkedHashMap<>();
+  private BooleanSupplier stopped = () -> false;
+
+  /**
+   * @param board that of the folds
+   * @param onMeasured receives what each worker has contributed lately
+   */
+  public RemoteFolds(
+      JobBoard board, FoldLearner learner, Consumer<RunWorkers> onMeasured, LongSupplier nanoTime) {
+    Jobs jobs = new Jobs();
+    this.store = board.foldStore();
+    this.learner = learner;
+    this.owner = new JobOwner(board, jobs, jobs, nanoTime);
+    this.contributions = new FoldContributions(nanoTime);
+    this.onMeasured = onMeasured;
+    this.nanoTime = nanoTime;
+  }
+
+  @Override
+  public Optional<FoldResult> finishOne(List<FoldJob> wanted, BooleanSupplier isStopped) {
+    stopped = isStopped;
+    open.clear();
+    wanted.forEach(job -> open.put(store.nameOf(job), job));
+    results.keySet().retainAll(open.keySet());
+    try {
+      if (results.isEmpty()) {
+        long from = nanoTime.getAsLong();
+        updateStore();
+        contributions.exchanged(from);
+        owner.finishAny(List.copyOf(open.keySet()));
+      }
+    } catch (HelpStoppedException e) {
+      return Optional.empty();
+    }
+    FoldResult result = Objects.requireNonNull(results.remove(results.keySet().iterator().next()));
+    onMeasured.accept(contributions.add(result.report()));
+    return Optional.of(result);
+  }
+
+  private void updateStore() {
+    List<String> obsolete = stored.stream().filter(name -> !open.containsKey(name)).toList();
+    obsolete.forEach(name -> owner.redis().run(() -> store.delete(name)));
+    obsolete.forEach(stored::remove);
+    open.forEach(
+        (name, job) -> {
+          if (!owner.redis().isPaused() && stored.add(name)) {
+            owner.redis().run(() -> store.putJob(job));
+          }
+        });
+  }
+
+  @Override
+  public void close() {
+    owner.clear();
+    open.clear();
+    updateStore();
+  }
+
+  /** The jobs as the owner does them: their results stay in its memory. */
+  private final class Jobs implements SharedJobs, JobOwner.Listener {
+    @Override
+    public boolean contains(String job) {
+      return open.containsKey(job);
+    }
+
+    @Override
+    public Optional<String> doneBy(String job) {
+      long from = nanoTime.getAsLong();
+      Optional<FoldResult> result =
+          owner.redis().ask(() -> store.result(job)).orElse(Optional.empty());
+      contributions.exchanged(from);
+      result.ifPresent(found -> results.put(job, found));
+      return result.map(found -> found.report().worker());
+    }
+
+    @Override
+    public void prepare(Runnable step) {
+      // The owner has loaded the dataset.
+    }
+
+    @Override
+    public void run(String job, Runnable step) {
+      results.put(
+          job,
+          FoldHelp.learn(learner, Objects.requireNonNull(open.get(job)), stopped, step, nanoTime)
+              .orElseThrow(HelpStoppedException::new));
+    }
+
+    @Override
+    public void close() {
+      // The learner belongs to the training.
+    }
+
+    @Override
+    public void step() {
+      if (stopped.getAsBoolean()) {
+        throw new HelpStoppedException();
+      }
+    }
+
+    @Override
+    public void await(Duration time) {
+      owner.redis().run(() -> store.awaitResult(time));
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.trainyard.node.http.route;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.RouteRequest;
+import io.trainyard.node.service.Assessments;
+import io.trainyard.node.service.Predictor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+
+/** The routes that explain a model. */
+public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
+
+  /** A large model file and several chunks may have to be read. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** An answer can have megabytes of pictures, so the executor should make one at a time. */
+  public void addTo(RouteHandlers handlers, RequestExecutor executor) {
+    handlers.onExecutorWithFile(
+        Route.MODEL_ASSESSMENT, executor, Set.of(), 0, TIMEOUT, this::assessment);
+    handlers.onExecutorWithFile(
+        Route.MODEL_SIMILAR,
+        executor,
+        SingleItemPredictRoutes.PICTURE_TYPES,
+        PictureUse.MAX_FILE_BYTES,
+        TIMEOUT,
+        this::similar);
+  }
+
+  private SimilarPictures similar(RouteRequest request) {
+    Predictor.Item item =
+        SingleItemPredictRoutes.item(request, PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+    return assessments.withPictures(predictor.nearest(request.pathParameter("model"), item));
+  }
+
+  private Assessment assessment(RouteRequest request) throws IOException {
+    return assessments.assessment(
+        request.pathParameter("model"),
+        request.intParameter("limit", Assessment.DEFAULT_ITEMS, 0, Assessment.MAX_ITEMS),
+        request.intParameter("offset", 0, 0, Integer.MAX_VALUE));
+  }
+}

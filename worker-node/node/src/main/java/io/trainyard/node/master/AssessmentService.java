@@ -1,0 +1,72 @@
+package io.trainyard.node.master;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.engine.model.Attachment;
+import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.node.master.predict.StoredModelLoader;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.service.Assessments;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** Reads assessments from model files, and adds the items that they refer to. Thread-safe. */
+public final class AssessmentService implements Assessments {
+
+  private final Supplier<RunRegistry> registry;
+  private final StoredModelLoader.Blobs blobs;
+  private final AssessedItemLoader.Items items;
+
+  public AssessmentService(
+      Supplier<RunRegistry> registry,
+      StoredModelLoader.Blobs blobs,
+      AssessedItemLoader.Items items) {
+    this.registry = registry;
+    this.blobs = blobs;
+    this.items = items;
+  }
+
+  @Override
+  public Assessment assessment(String model, int limit, int offset) throws IOException {
+    Run run = new ModelResolver(registry.get()).runWithModel(model);
+    RunResult result = Objects.requireNonNull(run.result());
+    Path copy = Files.createTempFile("trainyard-assessment", ".zip");
+    try {
+      download(run, result.modelId(), copy);
+      ModelProvenance provenance = ModelFile.readProvenance(copy);
+      Assessment stored =
+          ModelFile.readAttachment(copy, Attachment.ASSESSMENT, Assessment.class)
+              .map(found -> found.withFindings(result.findings()))
+              .orElseGet(() -> Assessment.of(result, provenance.labels()));
+      return new AssessedItemLoader(items, provenance.datasetId()).page(stored, limit, offset);
+    } finally {
+      Files.delete(copy);
+    }
+  }
+
+  @Override
+  public SimilarPictures withPictures(SimilarPictures positions) {
+    return new SimilarPictures(
+        positions.dataset(),
+        new AssessedItemLoader(items, positions.dataset()).filled(positions.pictures()));
+  }
+
+  private void download(Run run, String modelId, Path copy) throws IOException {
+    try (OutputStream out = Files.newOutputStream(copy)) {
+      if (!blobs.copyTo(modelId, out)) {
+        throw new TrainyardException(
+            ErrorCode.MODEL_NOT_FOUND,
+            "The file of run " + run.id() + "'s model does not exist any more.");
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.trainyard.node.master.predict;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.Numbers;
+import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Turns what a network answers into predictions. */
+final class Answers {
+  private Answers() {}
+
+  /** The prediction has an error if the answer is not finite. */
+  static ItemPrediction of(
+      OpenModel open, String name, EncodedItem item, StoredNetworks.Answer given, int top) {
+    float[] answer = given.numbers();
+    Familiarity.Judgement judgement = given.judgement();
+    ModelProvenance model = open.provenance();
+    if (!IntStream.range(0, answer.length).allMatch(i -> Float.isFinite(answer[i]))) {
+      return new ItemPrediction(
+          name, List.of(), item.picture(), "Its numbers are too large for the model.");
+    }
+    NumberLabel label = NumberLabel.of(model.preparation());
+    return new ItemPrediction(
+        name,
+        label == null
+            ? ClassRanking.best(answer, model.labels(), top, open.threshold())
+            : List.of(),
+        item.picture(),
+        null,
+        label == null ? null : new Numbers(label).prediction(answer[0], model.rangeMargin()),
+        judgement == null ? null : judgement.unfamiliar(),
+        judgement == null ? null : judgement.cells(),
+        item.notes());
+  }
+}

@@ -1,0 +1,53 @@
+package io.trainyard.node.report;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.telemetry.Metric;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the report of a run that has succeeded shows.
+ *
+ * @param dataset null if it has been removed
+ * @param model null if it has been removed
+ */
+record ReportContent(
+    RunView run,
+    @Nullable DatasetView dataset,
+    @Nullable ModelView model,
+    Assessment assessment,
+    List<Metric.Epoch> epochs) {
+
+  RunResult result() {
+    return Objects.requireNonNull(run.result());
+  }
+
+  String datasetName() {
+    return dataset == null ? run.dataset() : dataset.name();
+  }
+
+  boolean isNumber() {
+    return result().testErrors() != null;
+  }
+
+  /** 1 for a single network. */
+  long folds() {
+    return run.hyperparameters().get(HyperparameterCatalog.FOLDS, run.model());
+  }
+
+  /** Null unless a user has stored one. */
+  @Nullable Double threshold() {
+    return model == null ? null : model.threshold();
+  }
+
+  /** The name of a label that is a number. */
+  String numberName() {
+    return dataset == null || dataset.labels().isEmpty() ? "value" : dataset.labels().get(0);
+  }
+}

@@ -1,0 +1,72 @@
+package io.trainyard.node.report;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.service.Assessments;
+import io.trainyard.node.service.Datasets;
+import io.trainyard.node.service.Models;
+import io.trainyard.node.service.Runs;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the reports of runs. Blocking; thread-safe; failures are TrainyardExceptions.
+ *
+ * @param version of the program
+ */
+public record Reports(
+    Runs runs, Datasets datasets, Models models, Assessments assessments, String version) {
+
+  /** The HTML of the report. It leaves out what was removed with the model or the dataset. */
+  public String of(String runId) throws IOException {
+    RunView run = runs.find(runId);
+    RunResult result = run.result();
+    if (result == null) {
+      throw new TrainyardException(
+          ErrorCode.MODEL_NOT_FOUND,
+          "Run %s is %s; only a run that has succeeded has a report."
+              .formatted(run.runId(), run.state()));
+    }
+    String id = run.datasetId();
+    DatasetView dataset =
+        id == null ? null : unless(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(id));
+    ModelView model = unless(ErrorCode.MODEL_NOT_FOUND, () -> models.find(run.runId()));
+    Assessment assessment =
+        model == null
+            ? Assessment.of(result, dataset == null ? List.of() : dataset.labels())
+            : assessments.assessment(run.runId(), Assessment.DEFAULT_ITEMS, 0);
+    return ReportPage.of(new ReportContent(run, dataset, model, assessment, epochs(run)), version);
+  }
+
+  private List<Metric.Epoch> epochs(RunView run) {
+    List<Metric.Epoch> epochs = new ArrayList<>();
+    runs.metrics(run.runId(), Runs.MIN_SAMPLED_POINTS)
+        .forEach(
+            metric -> {
+              if (metric instanceof Metric.Epoch epoch) {
+                epochs.add(epoch);
+              }
+            });
+    return epochs;
+  }
+
+  private static <T> @Nullable T unless(ErrorCode removed, Supplier<T> lookup) {
+    try {
+      return lookup.get();
+    } catch (TrainyardException e) {
+      if (e.code() != removed) {
+        throw e;
+      }
+      return null;
+    }
+  }
+}

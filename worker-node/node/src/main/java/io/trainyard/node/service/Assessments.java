@@ -1,0 +1,21 @@
+package io.trainyard.node.service;
+
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.SimilarPictures;
+import java.io.IOException;
+
+/** Tells how good models are and why they err. Blocking; failures are TrainyardExceptions. */
+public interface Assessments {
+
+  /**
+   * The assessment with a page of its two lists of items.
+   *
+   * @param model a run's id or name, a label, a model's id, or a unique prefix of an id
+   * @param limit maximum number of mistakes, and of doubtful labels
+   * @param offset number of items to skip in both lists
+   */
+  Assessment assessment(String model, int limit, int offset) throws IOException;
+
+  /** Adds the pictures to their positions. */
+  SimilarPictures withPictures(SimilarPictures positions);
+}

@@ -1,0 +1,61 @@
+package io.trainyard.node.worker;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.model.Attachment;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.safeguard.Safeguards;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
+record ModelAssessor(ValidationCurve curve) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
+
+  /** The model as it is if that fails; its predictions then have no mark. */
+  static TrainedModel safeguard(
+      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+    try {
+      return Safeguards.addTo(model, job, heldOut, () -> step(control));
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the model is stored without its safeguards", e);
+      return model;
+    }
+  }
+
+  /** Empty if that fails: the hours of a training are worth more than their assessment. */
+  Optional<Assessment> assess(
+      TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
+    try {
+      return Assessor.assess(new FinishedTraining(model, job, heldOut, () -> step(control)), curve);
+    } catch (TrainingStoppedException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the model is stored without an assessment", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Findings depend on the epochs that this attempt has seen, so they stay out of the file. */
+  static TrainedModel attach(TrainedModel model, Assessment assessment) {
+    return model.with(Attachment.ASSESSMENT, Json.bytes(assessment.withFindings(List.of())));
+  }
+
+  private static void step(TrainingControl control) {
+    control.countStep();
+    if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {
+      throw new TrainingStoppedException();
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.trainyard.node.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.score.Assessment;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+
+class ReportPageTest {
+  private static final List<String> MARKUP =
+      List.of(
+          "<script>alert(1)</script>",
+          "</title>",
+          "</style>",
+          "\" onerror=\"x",
+          "'",
+          "<!--",
+          "]]>",
+          "&lt;",
+          "&",
+          "{}",
+          "%s",
+          "$1",
+          "\\",
+          "<img src=//x>",
+          "ü",
+          "猫",
+          " ");
+  private static final List<Double> NUMBERS =
+      List.of(
+          0.0,
+          1.0,
+          -3.5,
+          0.31,
+          1e-300,
+          1e-9,
+          2.5e6,
+          1e30,
+          1e308,
+          -1e308,
+          Double.NaN,
+          Double.POSITIVE_INFINITY);
+
+  private final SampleReports plain = new SampleReports(() -> "word", () -> 0.5);
+
+  @Test
+  void aReportOfClassesHasEverySection() throws Exception {
+    Document page = parse(plain.content(false));
+
+    assertThat(all(page, "section").map(one -> one.getAttribute("id")))
+        .containsExactly(
+            "verdict",
+            "findings",
+            "setup",
+            "learning",
+            "classes",
+            "threshold",
+            "columns",
+            "mistakes",
+            "doubtful");
+    assertThat(text(page))
+        .contains(
+            "Expect about 98 % right",
+            "contains items of the data",
+            "trainyard clone ",
+            "Confusion matrix of the 100 test items",
+            "stored threshold 0.3",
+            "for 25 % of the items",
+            "Shown among the mistakes: word, line 1.");
+    assertThat(all(page, "article")).hasSize(2);
+    assertThat(all(page, "meta").map(one -> one.getAttribute("content")))
+        .anyMatch(policy -> policy.startsWith("default-src 'none';"));
+  }
+
+  @Test
+  void theStoredThresholdIsMarkedAtItsRatesInTheRocCurve() throws Exception {
+    assertThat(ChartSections.threshold(plain.content(false)).toString())
+        .contains("<circle class=\"second\" cx=\"104\" cy=\"190\"");
+  }
+
+  @Test
+  void aReportOfNumbersHasTheErrorsInTheUnitOfTheLabel() throws Exception {
+    assertThat(text(parse(plain.content(true))))
+        .contains("off by 41,000", "RMSE 15,000, R² 0.900", "True word", "Predicted word")
+        .doesNotContain("Precision", "Accuracy");
+  }
+
+  @Test
+  void theImportanceOfAColumnHasThreeDigitsAtMost() throws Exception {
+    ReportContent content = new SampleReports(() -> "word", () -> 12_345.6).content(true);
+
+    assertThat(ChartSections.columns(content).toString()).contains("<td>12,300</td>");
+  }
+
+  @Test
+  void withoutModelAndDatasetItHasWhatTheRunTells() throws Exception {
+    ReportContent full = plain.content(false);
+    Assessment ofRun = Assessment.of(full.result(), List.of());
+
+    assertThat(text(parse(new ReportContent(full.run(), null, null, ofRun, List.of()))))
+        .contains(
+            "Expect about",
+            "Confusion matrix",
+            "model has been removed",
+            "dataset has been removed")
+        .doesNotContain("contains items");
+  }
+
+  @Test
+  void noTextChangesTheElementsOrTheirAttributes() throws Exception {
+    Random random = new Random(1);
+    Supplier<String> hostile =
+        () ->
+            random.ints(4, 0, MARKUP.size()).mapToObj(MARKUP::get).collect(Collectors.joining())
+                + (char) random.nextInt(random.nextBoolean() ? 0x20 : 0x10000);
+    for (boolean numbers : List.of(false, true)) {
+      List<String> expected = structure(parse(plain.content(numbers)));
+      for (int trial = 0; trial < 20; trial++) {
+        assertThat(structure(parse(new SampleReports(hostile, () -> 0.5).content(numbers))))
+            .isEqualTo(expected);
+      }
+    }
+  }
+
+  @Test
+  void textsArriveAsTheyAre() throws Exception {
+    String name = String.join("", MARKUP);
+
+    Document page = parse(new SampleReports(() -> name, () -> 0.5).content(false));
+
+    assertThat(all(page, "dt").map(Element::getTextContent)).contains(name);
+    assertThat(all(page, "img").map(one -> one.getAttribute("alt"))).contains(name + ", line 1");
+  }
+
+  @Test
+  void everyDotLiesInsideItsChartWhateverTheNumbers() throws Exception {
+    Random random = new Random(2);
+    SampleReports odd =
+        new SampleReports(() -> "word", () -> NUMBERS.get(random.nextInt(NUMBERS.size())));
+    for (int trial = 0; trial < 40; trial++) {
+      for (Element dot : all(parse(odd.content(true)), "circle").toList()) {
+        assertThat(Double.parseDouble(dot.getAttribute("cx"))).isBetween(72.0, 392.0);
+        assertThat(Double.parseDouble(dot.getAttribute("cy"))).isBetween(10.0, 250.0);
+      }
+    }
+  }
+
+  /** The page is well-formed XML, too, so a strict parser can read it. */
+  private static Document parse(ReportContent content) throws Exception {
+    return DocumentBuilderFactory.newDefaultInstance()
+        .newDocumentBuilder()
+        .parse(new InputSource(new StringReader(ReportPage.of(content, "1.2.3"))));
+  }
+
+  private static String text(Document page) {
+    return page.getDocumentElement().getTextContent();
+  }
+
+  private static List<String> structure(Document page) {
+    return all(page, "*").map(one -> one.getTagName() + one.getAttributes().getLength()).toList();
+  }
+
+  private static Stream<Element> all(Document page, String tag) {
+    NodeList found = page.getElementsByTagName(tag);
+    return IntStream.range(0, found.getLength()).mapToObj(i -> (Element) found.item(i));
+  }
+}

@@ -1,0 +1,123 @@
+package io.trainyard.node.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.AssessedItem.Place;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ColumnImportance;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The content of reports with every section, in which a test chooses all texts and numbers. */
+record SampleReports(Supplier<String> text, Supplier<Double> number) {
+  ReportContent content(boolean ofNumbers) throws IOException {
+    ObjectNode run = golden(Route.RUN).put("name", text.get()).put("dataset", text.get());
+    ((ObjectNode) run.get("hyperparameters")).put("fromNewerVersion", text.get());
+    ObjectNode result =
+        ((ObjectNode) run.get("result")).put("modelId", text.get()).put("bestEpoch", 2);
+    result.set("confusion", Json.tree(Json.bytes(List.of(List.of(8, 2), List.of(0, 90)))));
+    NumberErrors errors = new NumberErrors(100, 12_400, 15_000, 0.9, 41_000, List.of());
+    if (ofNumbers) {
+      result.set("testErrors", Json.tree(Json.bytes(errors)));
+    }
+    ObjectNode dataset = golden(Route.DATASET).put("name", text.get()).put("source", text.get());
+    dataset.putArray("labels").add(text.get()).add(text.get());
+    dataset.putArray("warnings").add(text.get());
+    return new ReportContent(
+        Json.read(Json.bytes(run), RunView.class),
+        Json.read(Json.bytes(dataset), DatasetView.class),
+        Json.read(Json.bytes(golden(Route.MODEL).put("threshold", 0.3)), ModelView.class),
+        assessment(
+            ofNumbers ? errors.estimate() : Estimate.ofAccuracy(0.98, 0.9, 100, 100), ofNumbers),
+        List.of(epoch(1), epoch(2), epoch(3)));
+  }
+
+  private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {
+    AssessedItem both = item(1, "AAAA");
+    return new Assessment(
+        estimate,
+        List.of(
+            new Finding(
+                text.get(),
+                List.of(),
+                text.get(),
+                Remedy.cloneWith(Map.of(text.get(), text.get())))),
+        ofNumbers
+            ? List.of()
+            : List.of(
+                new ClassFigures(text.get(), 10, 8, 8, 1.0, 0.8),
+                new ClassFigures(text.get(), 90, 90, 92, 0.978, 1.0)),
+        ofNumbers ? null : curve(),
+        ofNumbers
+            ? Stream.generate(() -> new NumberErrors.Point(number.get(), number.get()))
+                .limit(3)
+                .toList()
+            : List.of(),
+        List.of(new ColumnImportance(text.get(), number.get(), number.get())),
+        ItemPage.of(List.of(both)),
+        ItemPage.of(List.of(both, item(2, text.get()))),
+        List.of());
+  }
+
+  private ThresholdCurve curve() {
+    return new ThresholdCurve(
+        text.get(),
+        text.get(),
+        0.9,
+        0.8,
+        List.of(
+            new ThresholdCurve.Point(0.3, 0.9, 0.25, 0.1, 0.9),
+            new ThresholdCurve.Point(0.5, 0.5, 0.75, 0.5, 0.8)));
+  }
+
+  private AssessedItem item(long line, String png) {
+    ItemSample sample =
+        new ItemSample(
+            text.get(), png, null, null, text.get(), line, Map.of(text.get(), text.get()));
+    Place place = new Place("test", line, sample);
+    return new AssessedItem(
+        place, text.get(), text.get(), 0.9, List.of(place, new Place(text.get(), 0, null)));
+  }
+
+  private Metric.Epoch epoch(int epoch) {
+    return new Metric.Epoch(
+        "r",
+        1,
+        epoch,
+        "w",
+        epoch,
+        3,
+        epoch,
+        number.get(),
+        number.get(),
+        number.get(),
+        1,
+        1,
+        Instant.EPOCH,
+        number.get());
+  }
+
+  private static ObjectNode golden(Route route) throws IOException {
+    return (ObjectNode) Json.tree(Golden.answer(route).orElseThrow());
+  }
+}

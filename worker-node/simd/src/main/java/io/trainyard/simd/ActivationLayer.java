@@ -1,0 +1,45 @@
+package io.trainyard.simd;
+
+/** Applies an activation to the output of the layer before it, in place. */
+final class ActivationLayer implements Layer {
+  private final int numbers;
+  private final SmoothActivation activation;
+  private final Matrix slopes = new Matrix();
+
+  ActivationLayer(int numbers, SmoothActivation activation) {
+    this.numbers = numbers;
+    this.activation = activation;
+  }
+
+  @Override
+  public int outputs() {
+    return numbers;
+  }
+
+  @Override
+  public int parameters() {
+    return 0;
+  }
+
+  @Override
+  public long heapNumbers(int items) {
+    return (long) items * numbers;
+  }
+
+  @Override
+  public Matrix forward(Matrix input, Pass pass) {
+    slopes.reserve(pass.items(), numbers);
+    for (int item = 0; item < pass.items(); item++) {
+      activation.apply(input.row(item), slopes.row(item), numbers);
+    }
+    return input;
+  }
+
+  @Override
+  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
+    for (int item = 0; item < pass.items(); item++) {
+      Elementwise.multiply(slopes.row(item), error.row(item), numbers);
+    }
+    return error;
+  }
+}

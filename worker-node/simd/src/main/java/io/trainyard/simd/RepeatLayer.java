@@ -1,0 +1,47 @@
+package io.trainyard.simd;
+
+import java.util.Arrays;
+
+/** Puts several copies of each input side by side. Can only be the first layer. */
+final class RepeatLayer implements Layer {
+  private final int inputs;
+  private final int copies;
+  private final Matrix output = new Matrix();
+
+  RepeatLayer(int inputs, int copies) {
+    this.inputs = inputs;
+    this.copies = copies;
+  }
+
+  @Override
+  public int outputs() {
+    return inputs * copies;
+  }
+
+  @Override
+  public int parameters() {
+    return 0;
+  }
+
+  @Override
+  public long heapNumbers(int items) {
+    return (long) items * outputs();
+  }
+
+  @Override
+  public Matrix forward(Matrix input, Pass pass) {
+    output.reserve(pass.items(), outputs());
+    for (int item = 0; item < pass.items(); item++) {
+      float[] source = input.row(item);
+      for (int i = 0; i < inputs; i++) {
+        Arrays.fill(output.row(item), i * copies, (i + 1) * copies, source[i]);
+      }
+    }
+    return output;
+  }
+
+  @Override
+  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
+    return error;
+  }
+}

@@ -1,0 +1,55 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.function.DoubleUnaryOperator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SmoothActivationTest {
+  private static final int LENGTH = 1024;
+
+  @ParameterizedTest
+  @EnumSource
+  void hasTheValuesAndSlopesOfItsDefinition(SmoothActivation activation) {
+    float[] inputs = new float[LENGTH];
+    for (int i = 0; i < LENGTH; i++) {
+      inputs[i] = (i - 511.5f) / 16;
+    }
+    float[] values = inputs.clone();
+    float[] slopes = new float[LENGTH];
+
+    activation.apply(values, slopes, LENGTH);
+
+    DoubleUnaryOperator exact = definition(activation);
+    for (int i = 0; i < LENGTH; i++) {
+      double x = inputs[i];
+      double slope = (exact.applyAsDouble(x + 1e-6) - exact.applyAsDouble(x - 1e-6)) / 2e-6;
+      assertThat((double) values[i]).isCloseTo(exact.applyAsDouble(x), within(1e-5));
+      assertThat((double) slopes[i]).isCloseTo(slope, within(1e-5));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsNanAndMakesNoneOfHugeNumbers(SmoothActivation activation) {
+    float[] values = new float[LENGTH];
+    float[] slopes = new float[LENGTH];
+    values[0] = Float.NaN;
+    values[1] = 1e38f;
+    values[2] = -1e38f;
+
+    activation.apply(values, slopes, 3);
+
+    assertThat(values[0]).isNaN();
+    assertThat(values[1] + values[2] + slopes[1] + slopes[2]).isFinite();
+  }
+
+  private static DoubleUnaryOperator definition(SmoothActivation activation) {
+    return switch (activation) {
+      case TANH -> Math::tanh;
+      case SELU -> x -> 1.050700987 * (x > 0 ? x : 1.673263242 * Math.expm1(x));
+    };
+  }
+}
