@@ -74,6 +74,36 @@ final class DatasetParsingOptions {
   private @Nullable String dates;
 
   @Option(
+      names = "--as",
+      paramLabel = "series|table",
+      description = "Whether the data are recordings or independent rows (default: detected).")
+  private @Nullable String as;
+
+  @Option(
+      names = "--id-column",
+      paramLabel = "COLUMN",
+      description = "Recordings: the column that names the recording of a row (default: detected).")
+  private @Nullable String idColumn;
+
+  @Option(
+      names = "--time-column",
+      paramLabel = "COLUMN",
+      description = "Recordings: the column that orders their rows (default: detected).")
+  private @Nullable String timeColumn;
+
+  @Option(
+      names = "--window",
+      paramLabel = "ROWS",
+      description = "Logs: the length of a window (default: from how long a label lasts).")
+  private @Nullable String window;
+
+  @Option(
+      names = "--stride",
+      paramLabel = "ROWS",
+      description = "Logs: the distance between the starts of windows (default: half a window).")
+  private @Nullable String stride;
+
+  @Option(
       names = "--resize",
       paramLabel = "ROWSxCOLUMNS",
       description =
@@ -135,6 +165,11 @@ final class DatasetParsingOptions {
     put(fields, "group", group);
     put(fields, "split", split);
     put(fields, "seed", seed);
+    put(fields, "as", as);
+    put(fields, "idColumn", idColumn);
+    put(fields, "timeColumn", timeColumn);
+    put(fields, "window", window);
+    put(fields, "stride", stride);
     try {
       return UploadOptions.of(fields);
     } catch (TrainyardException e) {

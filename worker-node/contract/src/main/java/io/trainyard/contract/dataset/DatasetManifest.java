@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * JSON, so storing the same data twice gives one dataset. Name and time are not part of it because
  * they can differ between two uploads of the same data.
  *
- * @param kind {@value #IMAGE_CLASSIFICATION} or {@value #TABULAR_CLASSIFICATION}
+ * @param kind {@value #IMAGE_CLASSIFICATION}, {@value #TABULAR_CLASSIFICATION} or {@value
+ *     #SERIES_CLASSIFICATION}
  * @param itemShape up to three dimensions: rows, columns and channels
  * @param classes number of classes, at most 1000
  * @param labels one name for each class
@@ -41,6 +42,9 @@ public record DatasetManifest(
     @Nullable StoredOrigins origins) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
+
+  /** Recordings: items of channels x steps floats, without features. */
+  public static final String SERIES_CLASSIFICATION = "series-classification";
 
   public DatasetManifest {
     itemShape = List.copyOf(itemShape);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param line where the row starts in its table, from 1
  * @param cells the cells of the row by the names of their columns, as the table had them. Without a
  *     line, they are restored from the item: rounded, and with gaps filled
+ * @param recording set for a recording, whose values are the range of each channel
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemSample(
@@ -32,11 +33,24 @@ public record ItemSample(
     @Nullable Map<String, String> texts,
     @Nullable String file,
     @Nullable Long line,
-    @Nullable Map<String, String> cells) {
+    @Nullable Map<String, String> cells,
+    @Nullable RecordingSample recording) {
   public ItemSample {
     cells = cells == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     values = values == null ? null : List.copyOf(values);
     texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+  }
+
+  /** Creates an item that is no recording. */
+  public ItemSample(
+      String label,
+      @Nullable String png,
+      @Nullable List<String> values,
+      @Nullable Map<String, String> texts,
+      @Nullable String file,
+      @Nullable Long line,
+      @Nullable Map<String, String> cells) {
+    this(label, png, values, texts, file, line, cells, null);
   }
 
   /** Creates an item without its origin. */

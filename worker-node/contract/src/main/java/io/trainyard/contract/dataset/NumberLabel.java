@@ -29,6 +29,9 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
     if (preparation instanceof PicturePreparation picture) {
       return picture.numberLabel();
     }
+    if (preparation instanceof SeriesPreparation series) {
+      return series.numberLabel();
+    }
     return preparation instanceof TablePreparation table ? table.numberLabel() : null;
   }
 

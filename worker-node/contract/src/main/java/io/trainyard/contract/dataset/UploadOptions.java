@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param group for a table: the column, by name or by number from 1, whose equal cells keep rows in
  *     one split; {@value #NO_GROUP} if no column does
  * @param split without it, equal items and groups are drawn at random as a whole
+ * @param series for recordings
  */
 public record UploadOptions(
     @Nullable String label,
@@ -63,7 +64,8 @@ public record UploadOptions(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mergeClasses,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String group,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split,
+    SeriesOptions series) {
   public static final String NO_GROUP = "none";
 
   public static final UploadOptions NONE =
@@ -89,7 +91,12 @@ public record UploadOptions(
           "predict",
           "mergeClasses",
           "group",
-          "split");
+          "split",
+          "as",
+          "idColumn",
+          "timeColumn",
+          "window",
+          "stride");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";
@@ -140,7 +147,8 @@ public record UploadOptions(
         null,
         null,
         null,
-        null);
+        null,
+        SeriesOptions.NONE);
   }
 
   /** Creates options without those for single columns. */
@@ -178,6 +186,7 @@ public record UploadOptions(
     put(fields, "mergeClasses", mergeClasses);
     put(fields, "group", group);
     put(fields, "split", split == null ? null : split.word());
+    series.addTo(fields);
     return fields;
   }
 
@@ -200,7 +209,8 @@ public record UploadOptions(
         choice("predict", fields, LabelKind.values()),
         truth("mergeClasses", fields.get("mergeClasses")),
         fields.get("group"),
-        choice("split", fields, SplitKind.values()));
+        choice("split", fields, SplitKind.values()),
+        SeriesOptions.of(fields));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */
@@ -212,7 +222,7 @@ public record UploadOptions(
     }
   }
 
-  private static void put(Map<String, String> fields, String name, @Nullable Object value) {
+  static void put(Map<String, String> fields, String name, @Nullable Object value) {
     if (value != null) {
       fields.put(name, value.toString());
     }
@@ -229,7 +239,7 @@ public record UploadOptions(
     };
   }
 
-  private static <E extends Enum<E>> @Nullable E choice(
+  static <E extends Enum<E>> @Nullable E choice(
       String field, Map<String, String> fields, E[] choices) {
     String text = fields.get(field);
     List<String> words =
@@ -307,7 +317,7 @@ public record UploadOptions(
     }
   }
 
-  private static TrainyardException refused(String field, String text, String allowed) {
+  static TrainyardException refused(String field, String text, String allowed) {
     return TrainyardException.ofField(
         ErrorCode.INVALID_REQUEST,
         field,

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
@@ -117,15 +118,15 @@ final class DatasetPacker {
       @Nullable StoredGroups groups,
       @Nullable StoredOrigins origins) {
     List<Feature> features = input.features();
-    boolean pictures = features.isEmpty();
+    NumberFormat format = input.training().format();
     return new DatasetManifest(
         input.kind(),
         input.training().itemShape().dimensions(),
         input.training().classes(),
         input.labels(),
         input.synthetic(),
-        pictures ? null : input.training().format(),
-        pictures ? null : features,
+        format == NumberFormat.BYTE ? null : format,
+        features.isEmpty() ? null : features,
         splits.get(0),
         splits.get(1),
         splits.get(2),

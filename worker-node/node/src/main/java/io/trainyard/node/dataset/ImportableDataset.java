@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -100,7 +101,8 @@ public record ImportableDataset(
   private static void checkManifest(DatasetManifest manifest) {
     require(
         manifest.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-            || manifest.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION),
+            || manifest.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION)
+            || manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION),
         "its kind is unknown");
     require(
         manifest.classes() >= 1 && manifest.classes() <= NetworkLayout.MAX_CLASSES,
@@ -113,6 +115,13 @@ public record ImportableDataset(
     require(
         NumberLabel.of(manifest.preparation()) == null || manifest.classes() == 1,
         "it has both classes and a number as its label");
+    require(
+        manifest.preparation() instanceof SeriesPreparation series
+            ? manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)
+                && series.itemShape().equals(manifest.itemShape())
+                && manifest.numberFormat() == NumberFormat.FLOAT
+            : !manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION),
+        "its items do not fit its recordings");
     var features = manifest.features();
     require(
         features == null || features.size() == manifest.itemSize(),

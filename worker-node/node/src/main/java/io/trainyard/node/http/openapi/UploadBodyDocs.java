@@ -69,6 +69,11 @@ final class UploadBodyDocs {
             + " as `[\"review\"]`. Columns of sentences are detected.");
     FIELDS.put(
         "resize", "For pictures: the size to scale them to, as rows x columns, such as `28x28`.");
+    FIELDS.put("as", "Whether tables hold recordings, `series`, or independent rows, `table`.");
+    FIELDS.put("idColumn", "For recordings: the column that names the recording of a row.");
+    FIELDS.put("timeColumn", "For recordings: the column that orders the rows of a recording.");
+    FIELDS.put("window", "For a log: the number of rows in a window.");
+    FIELDS.put("stride", "For a log: the rows from the start of one window to that of the next.");
     FIELDS.put("grey", "For pictures: `true` removes colours.");
     FIELDS.put(
         "testShare",

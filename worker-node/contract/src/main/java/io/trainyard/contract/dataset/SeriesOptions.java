@@ -1,0 +1,70 @@
+package io.trainyard.contract.dataset;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of an upload that concern recordings. The master derives those that are null.
+ *
+ * @param idColumn the column that names the recording of a row, by name or by number from 1
+ * @param timeColumn the column that orders the rows of a recording
+ * @param window the rows of a window of a log
+ * @param stride the rows from the start of one window to the start of the next
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SeriesOptions(
+    @Nullable ReadAs as,
+    @Nullable String idColumn,
+    @Nullable String timeColumn,
+    @Nullable Integer window,
+    @Nullable Integer stride) {
+  public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
+
+  /** Fewer steps show no course. */
+  public static final int MIN_LENGTH = 5;
+
+  /** What the rows of a table are. */
+  public enum ReadAs {
+    TABLE,
+    SERIES
+  }
+
+  /**
+   * Whether the user asks for recordings, with {@code as} or with an option that only they have.
+   */
+  public boolean wantsSeries() {
+    return as == null ? !equals(NONE) : as == ReadAs.SERIES;
+  }
+
+  static SeriesOptions of(Map<String, String> fields) {
+    return new SeriesOptions(
+        UploadOptions.choice("as", fields, ReadAs.values()),
+        fields.get("idColumn"),
+        fields.get("timeColumn"),
+        rows("window", fields, MIN_LENGTH),
+        rows("stride", fields, 1));
+  }
+
+  void addTo(Map<String, String> fields) {
+    UploadOptions.put(fields, "as", as == null ? null : as.name().toLowerCase(Locale.ROOT));
+    UploadOptions.put(fields, "idColumn", idColumn);
+    UploadOptions.put(fields, "timeColumn", timeColumn);
+    UploadOptions.put(fields, "window", window);
+    UploadOptions.put(fields, "stride", stride);
+  }
+
+  private static @Nullable Integer rows(String field, Map<String, String> fields, int least) {
+    String text = fields.get(field);
+    if (text == null) {
+      return null;
+    }
+    int rows = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
+    if (rows < least || rows > SeriesPreparation.MAX_STEPS) {
+      throw UploadOptions.refused(
+          field, text, "a number of rows from " + least + " to " + SeriesPreparation.MAX_STEPS);
+    }
+    return rows;
+  }
+}
