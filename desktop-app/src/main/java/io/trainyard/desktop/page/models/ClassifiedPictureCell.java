@@ -7,32 +7,48 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
 import org.controlsfx.control.GridCell;
 import org.jspecify.annotations.Nullable;
 
-/** A thumbnail with the most probable class and the next one. */
+/** A thumbnail, and beside it the answer, the next class or a warning, and the file name. */
 final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
-  static final double WIDTH = 96;
-  static final double HEIGHT = 128;
+  static final double HEIGHT = 90;
   static final double PICTURE_SIZE = 76;
+
+  /** The frame, the gap and the padding. */
+  private static final double AROUND_PICTURE = 28;
+
+  /** A longer caption takes two lines. */
+  private static final double MAX_CAPTION_WIDTH = 360;
+
+  /** Limits of measuring, which is slow; a caption that is wider than expected takes two lines. */
+  private static final int MEASURED = 500;
+
+  private static final int LONGEST = 20;
 
   private final Function<Path, Image> thumbnails;
   private final Translations texts;
-  private final LocalFormats formats;
+
   private final ImageView picture = new ImageView();
   private final Label type = LabelFactory.caption("");
   private final Label best = LabelFactory.of("", "strong");
   private final Label next = LabelFactory.caption("");
-  private final VBox box;
+  private final Label file = LabelFactory.caption("");
+  private final HBox box;
 
   /**
    * Creates the cell.
@@ -44,7 +60,7 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
       Function<Path, Image> thumbnails, Translations texts, Consumer<ClassifiedPicture> open) {
     this.thumbnails = thumbnails;
     this.texts = texts;
-    this.formats = texts.formats();
+
     picture.setPreserveRatio(true);
     picture.setFitWidth(PICTURE_SIZE);
     picture.setFitHeight(PICTURE_SIZE);
@@ -52,8 +68,12 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     frame.getStyleClass().add("thumbnail");
     frame.setMinSize(PICTURE_SIZE + 4, PICTURE_SIZE + 4);
     frame.setMaxSize(PICTURE_SIZE + 4, PICTURE_SIZE + 4);
-    box = new VBox(2, frame, best, next);
-    box.setAlignment(Pos.TOP_CENTER);
+    List.of(best, next, file).forEach(label -> label.setWrapText(true));
+    VBox captions = new VBox(1, best, next, file);
+    captions.setAlignment(Pos.CENTER_LEFT);
+    box = new HBox(10, frame, captions);
+    box.prefWidthProperty().bind(widthProperty());
+    box.setMaxHeight(HEIGHT);
     box.getStyleClass().add("picture-cell");
     ClickableNode.makeClickable(
         box,
@@ -76,36 +96,69 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     // Visible only if JavaFX cannot show the format.
     type.setText(fileName.substring(fileName.lastIndexOf('.') + 1));
     picture.setImage(thumbnails.apply(item.file()));
-    String error = item.error();
-    best.setText(error != null ? "?" : answer(item));
-    next.setText(item.unfamiliar() ? texts.get("models.unfamiliar.short") : alternative(item));
+    best.setText(answer(item, texts));
+    next.setText(second(item, texts));
+    file.setText(fileName);
     next.getStyleClass().remove("warning-text");
-    if (item.unfamiliar()) {
+    if (item.isUnfamiliar() || item.error() != null) {
       next.getStyleClass().add("warning-text");
     }
-    String description =
-        fileName + ": " + (error != null ? error : best.getText() + ", " + next.getText());
-    box.setAccessibleText(description);
-    Tooltip.install(box, new Tooltip(description));
+    box.setAccessibleText(fileName + ": " + best.getText() + ", " + next.getText());
     setGraphic(box);
   }
 
-  private String answer(ClassifiedPicture item) {
-    PredictedNumber number = item.number();
-    return number == null ? text(item.classes().get(0)) : formats.amount(number.value());
+  /** The width in which the captions of all these pictures fit. */
+  static double widthFor(List<ClassifiedPicture> pictures, Translations texts) {
+    Font font = Font.font("Inter SemiBold", 12);
+    double widest =
+        pictures.stream()
+            .limit(MEASURED)
+            .flatMap(
+                one ->
+                    Stream.of(
+                        answer(one, texts),
+                        second(one, texts),
+                        String.valueOf(one.file().getFileName())))
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .limit(LONGEST)
+            .mapToDouble(caption -> width(caption, font))
+            .max()
+            .orElse(0);
+    return PICTURE_SIZE + AROUND_PICTURE + Math.min(MAX_CAPTION_WIDTH, widest);
   }
 
-  /** The range of a number, or the next class. */
-  private String alternative(ClassifiedPicture item) {
+  private static double width(String caption, Font font) {
+    Text text = new Text(caption);
+    text.setFont(font);
+    return text.getLayoutBounds().getWidth();
+  }
+
+  private static String answer(ClassifiedPicture item, Translations texts) {
     PredictedNumber number = item.number();
-    if (number != null) {
+    if (item.error() != null) {
+      return texts.get("models.noAnswer");
+    }
+    return number == null
+        ? text(item.classes().get(0), texts)
+        : texts.formats().amount(number.value());
+  }
+
+  /** What is wrong, the range of a number, or the next class. */
+  private static String second(ClassifiedPicture item, Translations texts) {
+    PredictedNumber number = item.number();
+    LocalFormats formats = texts.formats();
+    if (item.error() != null) {
+      return item.error();
+    } else if (item.isUnfamiliar()) {
+      return texts.get("models.unfamiliar.short");
+    } else if (number != null) {
       return texts.get(
           "models.between", formats.amount(number.low()), formats.amount(number.high()));
     }
-    return item.classes().size() > 1 ? text(item.classes().get(1)) : "";
+    return item.classes().size() > 1 ? text(item.classes().get(1), texts) : "";
   }
 
-  private String text(ClassProbability one) {
-    return one.label() + " · " + formats.percent(one.probability());
+  private static String text(ClassProbability one, Translations texts) {
+    return one.label() + " · " + texts.formats().percent(one.probability());
   }
 }

@@ -4,10 +4,15 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
+import javafx.beans.binding.Bindings;
 import javafx.collections.transformation.FilteredList;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -19,15 +24,21 @@ import javafx.scene.layout.VBox;
 import org.controlsfx.control.GridView;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.kordamp.ikonli.material2.Material2AL;
+import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The answers of a model for many pictures, the least certain first, with a filter by class. */
 final class ClassifiedPicturesCard {
+  private static final double GAP = 2;
+  private static final double SCROLL_BAR_WIDTH = 20;
+
   private final ClassifiedPicturesViewModel viewModel;
   private final Translations texts;
   private final FilteredList<ClassifiedPicture> shown;
   private final ComboBox<String> filter = new PrefixSelectionComboBox<>();
   private final Label summary = LabelFactory.wrapped("", "muted");
   private final TitledCard card;
+  private final GridView<ClassifiedPicture> grid;
+  private boolean ofPictures;
 
   /**
    * Creates the card.
@@ -37,34 +48,71 @@ final class ClassifiedPicturesCard {
    */
   ClassifiedPicturesCard(
       ClassifiedPicturesViewModel viewModel,
-      Translations texts,
-      Consumer<ClassifiedPicture> open,
+      PageContext context,
+      Consumer<Path> open,
       Runnable close) {
     this.viewModel = viewModel;
-    this.texts = texts;
+    this.texts = context.texts();
     this.shown = new FilteredList<>(viewModel.pictures());
     Thumbnails thumbnails = new Thumbnails();
-    GridView<ClassifiedPicture> grid = new GridView<>(shown);
-    grid.setCellWidth(ClassifiedPictureCell.WIDTH);
+    this.grid = new GridView<>(shown);
+    grid.widthProperty().addListener((o, before, now) -> fitCells());
     grid.setCellHeight(ClassifiedPictureCell.HEIGHT);
-    grid.setHorizontalCellSpacing(4);
-    grid.setVerticalCellSpacing(4);
-    grid.setCellFactory(view -> new ClassifiedPictureCell(thumbnails::of, texts, open));
+    grid.setHorizontalCellSpacing(GAP);
+    grid.setVerticalCellSpacing(GAP);
+    grid.setCellFactory(
+        view ->
+            new ClassifiedPictureCell(
+                thumbnails::of,
+                texts,
+                picture -> {
+                  if (ofPictures) {
+                    open.accept(picture.file());
+                  }
+                }));
     VBox.setVgrow(grid, Priority.ALWAYS);
     filter.setAccessibleText(texts.get("models.filter"));
     filter.setOnAction(event -> applyFilter());
-    Button closeButton = Buttons.icon(Material2AL.CLOSE, texts.get("models.closePictures"), close);
+    Button closeButton = Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close);
     HBox line = LabelFactory.line(8, filter, summary);
     HBox.setHgrow(summary, Priority.ALWAYS);
     card =
-        new TitledCard(texts.get("models.sorted"), progressLine(), line, grid)
+        new TitledCard(texts.get("models.file.answers"), progressLine(), line, grid)
+            .withAction(saveButton(context))
             .withAction(closeButton);
-    card.getStyleClass().add("sorted-pictures");
-    HBox.setHgrow(card, Priority.ALWAYS);
+    card.getStyleClass().add("file-answers");
+
     viewModel.pictures().addListener((Observable change) -> showClasses());
     viewModel.error().addListener((o, before, now) -> showSummary());
     shown.addListener((Observable change) -> showSummary());
     showClasses();
+  }
+
+  private Button saveButton(PageContext context) {
+    Button save =
+        Buttons.primary(Material2MZ.SAVE_ALT, texts.get("models.file.save"), () -> save(context));
+    save.getStyleClass().add("small");
+    save.disableProperty().bind(viewModel.running().or(Bindings.isEmpty(viewModel.pictures())));
+    return save;
+  }
+
+  private void save(PageContext context) {
+    String csv = viewModel.csv();
+    Path first = viewModel.pictures().get(0).file().toAbsolutePath();
+    new AnswerSaving(context)
+        .save(
+            card,
+            Objects.requireNonNull(first.getParent()),
+            target -> Files.writeString(target, csv));
+  }
+
+  /** Cells share the width of the grid, and each is wide enough for the longest caption. */
+  private void fitCells() {
+    double room = grid.getWidth() - SCROLL_BAR_WIDTH;
+    double needed = ClassifiedPictureCell.widthFor(viewModel.pictures(), texts) + 2 * GAP;
+    double columns = Math.max(1, Math.floor(room / needed));
+    grid.setCellWidth(
+        Math.max(ClassifiedPictureCell.PICTURE_SIZE, Math.floor(room / columns) - 2 * GAP));
   }
 
   private Node progressLine() {
@@ -84,7 +132,8 @@ final class ClassifiedPicturesCard {
   }
 
   /** Shows the title with the name of the model. */
-  void show(ModelRow model) {
+  void show(ModelRow model, boolean pictures) {
+    ofPictures = pictures;
     card.note().setText(model.name());
     filter.setValue(texts.get("models.allClasses"));
     applyFilter();
@@ -108,6 +157,8 @@ final class ClassifiedPicturesCard {
     classes.stream()
         .filter(item -> !filter.getItems().contains(item))
         .forEach(filter.getItems()::add);
+    filter.setDisable(classes.isEmpty());
+    fitCells();
     showSummary();
   }
 

@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.FileToClassify;
+import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
@@ -12,7 +14,9 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -24,8 +28,8 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies many image files with one model, and sorts them, the least certain first. Use it on
- * the JavaFX thread.
+ * Classifies many pictures or text files with one model, and sorts them, the least certain first.
+ * Use it on the JavaFX thread.
  */
 final class ClassifiedPicturesViewModel {
   /** Small enough that answers arrive steadily. */
@@ -65,11 +69,7 @@ final class ClassifiedPicturesViewModel {
     return error.getReadOnlyProperty();
   }
 
-  /**
-   * Classifies pictures. Stops an earlier classification.
-   *
-   * @param given image files, and folders whose pictures are taken at all depths
-   */
+  /** Classifies files. Stops an earlier classification. */
   void start(ModelRow model, List<Path> given) {
     cancel();
     pictures.clear();
@@ -101,12 +101,19 @@ final class ClassifiedPicturesViewModel {
     }
   }
 
-  private int classify(String runId, List<Path> given, TaskProgressReporter reporter) {
-    List<Path> files =
-        FileToClassify.of(given).stream()
-            .filter(file -> file.kind() == FileToClassify.Kind.PICTURE)
-            .map(FileToClassify::path)
-            .toList();
+  /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
+  String csv() {
+    boolean numbers = pictures.stream().anyMatch(picture -> picture.number() != null);
+    List<String> columns = new ArrayList<>(List.of("file"));
+    columns.addAll(numbers ? PredictedNumber.COLUMNS : List.of("prediction", "probability"));
+    columns.add(Remarks.UNFAMILIAR);
+    return pictures.stream()
+        .sorted(Comparator.comparing(ClassifiedPicture::file))
+        .map(picture -> Csv.lineWithoutFormulas(picture.cells(columns.size())))
+        .collect(Collectors.joining("", Csv.line(columns), ""));
+  }
+
+  private int classify(String runId, List<Path> files, TaskProgressReporter reporter) {
     for (int from = 0; from < files.size() && !reporter.isCancelled(); from += BATCH) {
       List<Path> batch = files.subList(from, Math.min(files.size(), from + BATCH));
       List<ClassifiedPicture> answers = classify(runId, batch);
@@ -142,7 +149,7 @@ final class ClassifiedPicturesViewModel {
         throw e;
       } else if (batch.size() == 1) {
         String error = FailureMessage.happened(texts, e.problem());
-        return List.of(new ClassifiedPicture(batch.get(0), List.of(), error, null, false));
+        return List.of(new ClassifiedPicture(batch.get(0), List.of(), error, null, null));
       }
       return batch.stream().flatMap(file -> classify(runId, List.of(file)).stream()).toList();
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.Image;
@@ -25,32 +26,57 @@ final class DrawingPad extends Region {
 
   private final Canvas canvas = new Canvas();
   private final ActiveTheme activeTheme;
-  private final String hint;
+
   private final Consumer<HandDrawing> onChange;
   private HandDrawing drawing = HandDrawing.EMPTY;
   private @Nullable Image picture;
+  private String hint = "";
+  private boolean drawable = true;
+  private Runnable onChoose = () -> {};
 
   /**
    * Creates an empty canvas.
    *
-   * @param hint the text on the empty canvas
    * @param onChange called after each change by the user, including clearing
    */
-  DrawingPad(ActiveTheme activeTheme, String hint, Consumer<HandDrawing> onChange) {
+  DrawingPad(ActiveTheme activeTheme, Consumer<HandDrawing> onChange) {
     this.activeTheme = activeTheme;
-    this.hint = hint;
+
     this.onChange = onChange;
     getStyleClass().add("drawing-pad");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-    setAccessibleText(hint);
+
     setFocusTraversable(true);
     setMinSize(MIN_SIZE, MIN_SIZE);
     canvas.setManaged(false);
     getChildren().add(canvas);
     canvas.setOnMousePressed(this::pressed);
     canvas.setOnMouseDragged(this::dragged);
+    canvas.setOnMouseClicked(event -> choose());
     setOnKeyPressed(this::keyPressed);
     activeTheme.theme().addListener((theme, before, next) -> draw());
+  }
+
+  /**
+   * Lets the user draw, or else choose a file with a click.
+   *
+   * @param emptyHint the text on the empty canvas
+   */
+  void setUse(boolean forDrawing, String emptyHint) {
+    drawable = forDrawing;
+    hint = emptyHint;
+    setAccessibleText(emptyHint);
+    setCursor(forDrawing ? Cursor.CROSSHAIR : Cursor.HAND);
+  }
+
+  void setOnChoose(Runnable action) {
+    onChoose = action;
+  }
+
+  private void choose() {
+    if (!drawable) {
+      onChoose.run();
+    }
   }
 
   /** Replaces the drawing with an image. Does not call the listener. */
@@ -78,17 +104,23 @@ final class DrawingPad extends Region {
 
   private void pressed(MouseEvent event) {
     requestFocus();
-    setDrawing(drawing.withNewStroke(point(event)));
+    if (drawable) {
+      setDrawing(drawing.withNewStroke(point(event)));
+    }
   }
 
   private void dragged(MouseEvent event) {
-    setDrawing(drawing.withLineTo(point(event)));
+    if (drawable) {
+      setDrawing(drawing.withLineTo(point(event)));
+    }
   }
 
   private void keyPressed(KeyEvent event) {
     if (event.getCode() == KeyCode.Z && event.isShortcutDown()) {
       undo();
       event.consume();
+    } else if (event.getCode() == KeyCode.ENTER) {
+      choose();
     } else if (event.getCode() == KeyCode.DELETE || event.getCode() == KeyCode.BACK_SPACE) {
       clear();
       event.consume();
@@ -119,7 +151,7 @@ final class DrawingPad extends Region {
     GraphicsContext pen = canvas.getGraphicsContext2D();
     double side = canvas.getWidth();
     pen.clearRect(0, 0, side, side);
-    if (picture != null) {
+    if (picture != null && !picture.isError()) {
       double scale = Math.min(side / picture.getWidth(), side / picture.getHeight());
       double width = picture.getWidth() * scale;
       double height = picture.getHeight() * scale;

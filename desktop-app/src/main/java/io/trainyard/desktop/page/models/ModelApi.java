@@ -35,6 +35,13 @@ interface ModelApi {
   /** Classifies several image files. The answers are in the order of the files. */
   List<ItemPrediction> predictAll(String runId, List<Path> pictures);
 
+  /**
+   * Answers the rows or recordings of a file, and saves them as CSV.
+   *
+   * @return notes about the whole file
+   */
+  List<String> predictFile(String runId, Path file, Path answers, TransferProgress progress);
+
   /** The training pictures that are most like an image; empty for a model without an encoder. */
   List<AssessedItem.Place> similar(String runId, byte[] picture);
 
@@ -73,6 +80,17 @@ interface ModelApi {
             .models()
             .predictPictures(runId, pictures, Invert.AUTO, Fit.AUTO, CLASSES_SHOWN)
             .predictions();
+      }
+
+      @Override
+      public List<String> predictFile(
+          String runId, Path file, Path answers, TransferProgress progress) {
+        return client
+            .get()
+            .models()
+            .withRemarks()
+            .predictTable(runId, file, answers, progress)
+            .notes();
       }
 
       @Override

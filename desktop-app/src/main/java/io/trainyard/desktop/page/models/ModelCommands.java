@@ -45,8 +45,7 @@ final class ModelCommands {
       return List.of(none);
     }
     List<MenuItem> items = new ArrayList<>();
-    String predictions = viewModel.isSelected(row.runId()) ? "models.askNoMore" : "models.ask";
-    items.add(item(texts.get(predictions), () -> viewModel.toggle(row.runId())));
+
     items.add(item(texts.get("models.openRun"), () -> context.navigation().openRun(row.runId())));
     if (!row.learning()) {
       for (ModelFormat format : ModelFormat.values()) {

@@ -1,5 +1,9 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -27,9 +31,31 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
         : Optional.empty();
   }
 
-  /** Whether one picture or row can be given to both models. */
+  InputKind kind() {
+    Preparation preparation = inputs == null ? null : inputs.anyPreparation();
+    if (preparation instanceof TablePreparation table) {
+      return table.hasOnlyOneText() ? InputKind.TEXT : InputKind.ROW;
+    } else if (preparation instanceof SeriesPreparation) {
+      return InputKind.RECORDING;
+    }
+    return preparation instanceof PicturePreparation pictures
+            && pictures.fit() != PicturePreparation.Fit.DRAWING
+        ? InputKind.PICTURE
+        : InputKind.DRAWING;
+  }
+
+  boolean predictsNumber() {
+    return inputs != null && NumberLabel.of(inputs.anyPreparation()) != null;
+  }
+
+  /** What the user's data calls the label, such as "survived"; empty if it has no name there. */
+  Optional<String> labelName() {
+    return table().filter(TablePreparation::header).map(TablePreparation::classColumn);
+  }
+
+  /** Whether one item can be given to both models. */
   boolean takesSameInputs(ModelDetails other) {
-    return columns().equals(other.columns());
+    return kind() == other.kind() && columns().equals(other.columns());
   }
 
   private List<String> columns() {

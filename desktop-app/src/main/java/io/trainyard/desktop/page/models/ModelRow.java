@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
@@ -15,6 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +86,31 @@ record ModelRow(
     }
     models.forEach(model -> rows.add(finished(model, datasets)));
     return rows;
+  }
+
+  /** The model of a run, or its newest checkpoint; empty if it has neither. */
+  static Optional<ModelRow> of(RunView run, DatasetNames datasets) {
+    RunResult result = run.result();
+    if (result == null) {
+      return Optional.ofNullable(run.checkpoint()).map(saved -> learning(run, saved, datasets));
+    }
+    return Optional.of(
+        new ModelRow(
+            run.runId(),
+            RunTexts.name(run),
+            run.model(),
+            encoderOf(run.hyperparameters()),
+            datasets.of(run),
+            Objects.requireNonNullElse(run.datasetId(), ""),
+            result.modelId(),
+            result.testScore(),
+            result.estimate(),
+            result.modelBytes(),
+            0,
+            result.epochs(),
+            result.epochs(),
+            List.of(),
+            run.submittedAt()));
   }
 
   private static ModelRow finished(ModelView model, DatasetNames datasets) {

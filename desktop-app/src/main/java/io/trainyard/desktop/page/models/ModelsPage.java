@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
@@ -10,56 +10,43 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
-import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableRow;
-import javafx.scene.input.DragEvent;
-import javafx.scene.input.TransferMode;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Lists models and compares their predictions for a drawing, an image or a row of a table. */
+/** Lists models, and lets the user try the selected ones. */
 public final class ModelsPage implements Page {
   private static final int UPDATES_PER_REFRESH = 5;
 
   private final PageContext context;
   private final Translations texts;
   private final ModelsViewModel viewModel;
-  private final ClassifiedPicturesViewModel sortedPictures;
+
   private final ReadOnlyStringWrapper title;
   private final Label summary = LabelFactory.of("", "muted");
-  private final Button download;
+  private final DisabledReason download;
   private final MenuButton actions = new MenuButton();
   private final ModelCommands commands;
-  private final PictureInput pictureInput;
-  private final RowForm rowForm;
-  private final ClassifiedPicturesCard picturesCard;
-  private final HBox top = new HBox(16);
-  private final HBox predictionCards = new HBox(16);
+  private final TryPane trying;
   private final ModelsTable table;
   private final VBox page;
   private final ScrollPane node;
   private boolean shown;
-  private boolean picturesShown;
+
   private int updates;
 
   public ModelsPage(PageContext context) {
@@ -70,17 +57,13 @@ public final class ModelsPage implements Page {
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new ModelsViewModel(api, context.tasks(), context.notifications()::failed);
-    this.sortedPictures = new ClassifiedPicturesViewModel(api, context.tasks(), texts);
     this.commands = new ModelCommands(context, viewModel, this::window);
     this.title = new ReadOnlyStringWrapper(texts.get("models.title"));
-    this.pictureInput = new PictureInput(context, this::askAboutPicture, this::sortPictures);
-    this.rowForm = new RowForm(texts, cells -> viewModel.ask(new ModelQuestion.Row(cells)));
-    this.picturesCard =
-        new ClassifiedPicturesCard(
-            sortedPictures, texts, this::openSortedPicture, () -> showPictures(false));
+    this.trying = new TryPane(context, api, viewModel.tried(), viewModel::toggle);
     this.table = new ModelsTable(viewModel, texts, context.clock());
     this.download =
-        Buttons.of(Material2MZ.SAVE_ALT, texts.get("models.download"), this::downloadSelected);
+        new DisabledReason(
+            Buttons.of(Material2MZ.SAVE_ALT, texts.get("models.download"), this::downloadSelected));
     this.page = build();
     this.node = new ScrollPane(page);
     node.setFitToWidth(true);
@@ -89,38 +72,37 @@ public final class ModelsPage implements Page {
   }
 
   private VBox build() {
-    HBox.setHgrow(predictionCards, Priority.ALWAYS);
-    top.getStyleClass().add("prediction-row");
+    trying.getStyleClass().add("prediction-row");
+    trying.visibleProperty().bind(Bindings.isNotEmpty(viewModel.rows()));
+    trying.managedProperty().bind(trying.visibleProperty());
     VBox.setVgrow(table, Priority.ALWAYS);
     TitledCard all = new TitledCard(texts.get("models.all"), table);
     all.getStyleClass().add("models-card");
-    viewModel
-        .listError()
-        .addListener(
-            (problem, before, now) ->
-                all.note().setText(now == null ? "" : texts.get("models.old", now)));
+
+    all.note()
+        .textProperty()
+        .bind(Bindings.createStringBinding(this::note, viewModel.listError(), viewModel.rows()));
     VBox.setVgrow(all, Priority.ALWAYS);
-    VBox built = new VBox(top, all);
+    VBox built = new VBox(trying, all);
     built.getStyleClass().addAll("page", "models-page");
     built.getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
     return built;
   }
 
+  private String note() {
+    String error = viewModel.listError().get();
+    if (error != null) {
+      return texts.get("models.old", error);
+    }
+    return viewModel.rows().size() > 1 ? texts.get("models.compareHint") : "";
+  }
+
   private void bind() {
-    page.setOnDragOver(this::dragOver);
-    page.setOnDragDropped(this::dropped);
-    viewModel
-        .selected()
-        .addListener((ListChangeListener<PredictionViewModel>) change -> showPredictions());
-    viewModel.table().addListener((o, before, now) -> inputsChanged(now));
+    trying.takeDropsOn(page);
+    viewModel.tried().models().addListener((Observable models) -> updateDownload());
     viewModel.rows().addListener((Observable rows) -> updateSummary());
+    viewModel.rows().addListener((Observable rows) -> updateDownload());
     viewModel.loaded().addListener((o, before, now) -> updateSummary());
-    download
-        .disableProperty()
-        .bind(
-            Bindings.createBooleanBinding(
-                () -> selected() == null || selected().learning(),
-                table.getSelectionModel().selectedItemProperty()));
     table.setRowFactory(of -> row());
     actions.setText(texts.get("models.actions"));
     actions.setId("models-actions");
@@ -137,31 +119,16 @@ public final class ModelsPage implements Page {
                 clusterChanged(now);
               }
             });
-    showPredictions();
-    showInputs();
+    updateDownload();
     updateSummary();
   }
 
-  private void inputsChanged(Optional<TablePreparation> columns) {
-    picturesShown = false;
-    showInputs();
-    columns.ifPresent(rowForm::show);
-  }
-
-  private void showPictures(boolean visible) {
-    picturesShown = visible;
-    if (!visible) {
-      sortedPictures.cancel();
-    }
-    showInputs();
-  }
-
-  private void showInputs() {
-    boolean ofTable = viewModel.table().get().isPresent();
-    top.getChildren()
-        .setAll(
-            ofTable ? rowForm.node() : pictureInput.node(),
-            picturesShown ? picturesCard.node() : predictionCards);
+  private void updateDownload() {
+    download.show(
+        viewModel
+            .onlySelected()
+            .map(row -> row.learning() ? texts.get("models.notFinished") : "")
+            .orElse(texts.get("models.chooseFirst")));
   }
 
   /** Called about once a second. Reloads the models on every fifth call. */
@@ -178,64 +145,6 @@ public final class ModelsPage implements Page {
     }
     long learning = viewModel.rows().stream().filter(ModelRow::learning).count();
     summary.setText(texts.get("models.summary", viewModel.rows().size() - learning, learning));
-  }
-
-  private void showPredictions() {
-    predictionCards.getChildren().clear();
-    for (PredictionViewModel prediction : viewModel.selected()) {
-      int position = predictionCards.getChildren().size();
-      PredictionCard card =
-          new PredictionCard(
-              prediction, position, texts, () -> viewModel.toggle(prediction.runId()));
-      HBox.setHgrow(card, Priority.ALWAYS);
-      predictionCards.getChildren().add(card);
-    }
-    if (viewModel.selected().isEmpty()) {
-      TitledCard none =
-          new TitledCard(
-              texts.get("models.noneAsked"),
-              LabelFactory.wrapped(texts.get("models.noneAskedHint"), "muted"));
-      HBox.setHgrow(none, Priority.ALWAYS);
-      predictionCards.getChildren().add(none);
-    }
-  }
-
-  private void askAboutPicture(@Nullable Supplier<byte[]> file) {
-    viewModel.ask(file == null ? null : new ModelQuestion.Picture(file));
-  }
-
-  /** Classifies pictures with the model that was selected last. */
-  void sortPictures(List<Path> files) {
-    viewModel
-        .leading()
-        .map(prediction -> prediction.row().get())
-        .ifPresent(
-            model -> {
-              sortedPictures.start(model, files);
-              picturesCard.show(model);
-              showPictures(true);
-            });
-  }
-
-  private void openSortedPicture(ClassifiedPicture picture) {
-    pictureInput.open(List.of(picture.file()));
-    showPictures(false);
-  }
-
-  private void dragOver(DragEvent event) {
-    if (event.getDragboard().hasFiles() && viewModel.table().get().isEmpty()) {
-      event.acceptTransferModes(TransferMode.COPY);
-    }
-    event.consume();
-  }
-
-  private void dropped(DragEvent event) {
-    List<File> files = event.getDragboard().getFiles();
-    if (!files.isEmpty()) {
-      pictureInput.open(files.stream().map(File::toPath).toList());
-    }
-    event.setDropCompleted(!files.isEmpty());
-    event.consume();
   }
 
   private TableRow<ModelRow> row() {
@@ -258,7 +167,7 @@ public final class ModelsPage implements Page {
   }
 
   private @Nullable ModelRow selected() {
-    return table.getSelectionModel().getSelectedItem();
+    return viewModel.onlySelected().orElse(null);
   }
 
   private void downloadSelected() {
@@ -272,8 +181,8 @@ public final class ModelsPage implements Page {
     return page.getScene().getWindow();
   }
 
-  DrawingPad pad() {
-    return pictureInput.pad();
+  TryPane trying() {
+    return trying;
   }
 
   @Override
@@ -301,12 +210,8 @@ public final class ModelsPage implements Page {
     return node;
   }
 
-  /** Selects a model if none is selected, so that the actions apply to it. */
   @Override
   public void focus() {
-    if (table.getSelectionModel().isEmpty()) {
-      table.getSelectionModel().selectFirst();
-    }
     table.requestFocus();
   }
 
@@ -320,5 +225,10 @@ public final class ModelsPage implements Page {
   @Override
   public void onHidden() {
     shown = false;
+  }
+
+  @Override
+  public void close() {
+    trying.close();
   }
 }

@@ -7,18 +7,23 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.task.UiThread;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.time.Clock;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.transformation.SortedList;
 import javafx.geometry.Pos;
-import javafx.scene.control.CheckBox;
+import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -26,7 +31,7 @@ import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/** All models; a check box selects each for predictions. */
+/** All models. Its highlighted rows are the models that are tried, and no others. */
 final class ModelsTable extends TableView<ModelRow> {
   /** The header and three rows. */
   private static final double MIN_HEIGHT = 158;
@@ -42,6 +47,7 @@ final class ModelsTable extends TableView<ModelRow> {
   private final ModelsViewModel viewModel;
   private final Translations texts;
   private final Clock clock;
+  private boolean highlighting;
 
   ModelsTable(ModelsViewModel viewModel, Translations texts, Clock clock) {
     SortedList<ModelRow> sorted = new SortedList<>(viewModel.rows());
@@ -56,7 +62,7 @@ final class ModelsTable extends TableView<ModelRow> {
     setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     viewModel.loaded().addListener((listed, before, now) -> showEmpty());
     showEmpty();
-    getColumns().add(tryColumn());
+
     getColumns().add(column(texts.get("models.column.model"), 170, 140, ModelRow::name, "strong"));
     getColumns().add(column(texts.get("models.column.kind"), 160, 60, ModelRow::kindText));
     getColumns().add(column(texts.get("models.column.dataset"), 170, 100, ModelRow::dataset));
@@ -74,7 +80,50 @@ final class ModelsTable extends TableView<ModelRow> {
                 "number",
                 "muted"));
     BestFirstColumn.enable(this, score);
-    viewModel.selected().addListener((Observable change) -> refresh());
+    bindSelection();
+  }
+
+  private void bindSelection() {
+    getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+    getSelectionModel().getSelectedItems().addListener((Observable change) -> userSelected());
+    viewModel.tried().models().addListener((Observable change) -> highlightLater());
+  }
+
+  private void userSelected() {
+    if (highlighting) {
+      return;
+    }
+    List<String> now = highlighted();
+    Stream<String> kept = viewModel.tried().runIds().stream().filter(now::contains);
+    viewModel.select(Stream.concat(kept, now.stream()).distinct().toList());
+    highlightLater();
+  }
+
+  private List<String> highlighted() {
+    return getSelectionModel().getSelectedItems().stream()
+        .filter(Objects::nonNull)
+        .map(ModelRow::runId)
+        .toList();
+  }
+
+  /** A selection must not change while it tells its listeners. */
+  private void highlightLater() {
+    UiThread.later(this::highlight);
+  }
+
+  private void highlight() {
+    List<String> wanted = viewModel.tried().runIds();
+    if (Set.copyOf(wanted).equals(Set.copyOf(highlighted()))) {
+      return;
+    }
+    highlighting = true;
+    List<String> listed = getItems().stream().map(ModelRow::runId).toList();
+    getSelectionModel().clearSelection();
+    wanted.stream()
+        .mapToInt(listed::indexOf)
+        .filter(at -> at >= 0)
+        .forEach(getSelectionModel()::select);
+    highlighting = false;
   }
 
   private void showEmpty() {
@@ -150,35 +199,6 @@ final class ModelsTable extends TableView<ModelRow> {
           return cell;
         });
     return column;
-  }
-
-  private TableColumn<ModelRow, ModelRow> tryColumn() {
-    TableColumn<ModelRow, ModelRow> column = new TableColumn<>(texts.get("models.column.ask"));
-    column.setPrefWidth(50);
-    column.setMinWidth(50);
-    column.setMaxWidth(50);
-    column.setSortable(false);
-    column.setCellValueFactory(row -> new SimpleObjectProperty<>(row.getValue()));
-    column.setCellFactory(of -> new TryCell());
-    return column;
-  }
-
-  private final class TryCell extends TableCell<ModelRow, ModelRow> {
-    private final CheckBox box = new CheckBox();
-
-    TryCell() {
-      box.setOnAction(event -> viewModel.toggle(getItem().runId()));
-    }
-
-    @Override
-    protected void updateItem(@Nullable ModelRow row, boolean empty) {
-      super.updateItem(row, empty);
-      setGraphic(row == null || empty ? null : box);
-      if (row != null) {
-        box.setSelected(viewModel.isSelected(row.runId()));
-        box.setAccessibleText(texts.get("models.askThis", row.name()));
-      }
-    }
   }
 
   private TableColumn<ModelRow, ModelRow> labelsColumn() {

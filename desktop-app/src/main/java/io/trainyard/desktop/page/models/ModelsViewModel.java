@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -11,6 +10,7 @@ import io.trainyard.desktop.task.CoalescingRequest;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.task.TaskRunner;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,31 +25,21 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All models, and the selected ones with their predictions for the current question. All selected
- * models take the same inputs. Use it on the JavaFX thread.
+ * All models, and which of them are selected: at least one, if there is any. Use it on the JavaFX
+ * thread.
  */
 final class ModelsViewModel {
-  /** Selecting one more removes the first. */
-  static final int MAX_SELECTED = 4;
-
-  private static final int DEFAULT_SELECTED = 3;
-  private static final int DEFAULT_LEARNING = 2;
-
   private final ModelApi api;
   private final TaskRunner tasks;
   private final BiConsumer<String, Exception> failureListener;
   private final ObservableList<ModelRow> rows = FXCollections.observableArrayList();
-  private final ObservableList<PredictionViewModel> selected = FXCollections.observableArrayList();
+  private final TriedModels tried;
   private final ReadOnlyObjectWrapper<@Nullable String> listError = new ReadOnlyObjectWrapper<>();
   private final CoalescingRequest<List<ModelView>> modelsQuery;
   private List<ModelView> models = List.of();
   private List<RunView> runs = List.of();
   private DatasetNames datasets = DatasetNames.NONE;
-  private @Nullable ModelQuestion question;
-  private @Nullable String leadingId;
-  private final ReadOnlyObjectWrapper<Optional<TablePreparation>> table =
-      new ReadOnlyObjectWrapper<>(Optional.empty());
-  private boolean userHasSelected;
+  private boolean replacingRows;
   private final ReadOnlyBooleanWrapper loaded = new ReadOnlyBooleanWrapper(false);
 
   /**
@@ -60,6 +50,7 @@ final class ModelsViewModel {
   ModelsViewModel(ModelApi api, TaskRunner tasks, BiConsumer<String, Exception> failureListener) {
     this.api = api;
     this.tasks = tasks;
+    this.tried = new TriedModels(api, tasks);
     this.failureListener = failureListener;
     this.modelsQuery =
         new CoalescingRequest<>(
@@ -73,14 +64,8 @@ final class ModelsViewModel {
     return rows;
   }
 
-  /** The selected models in order of selection. */
-  ObservableList<PredictionViewModel> selected() {
-    return selected;
-  }
-
-  /** The columns that the selected models take; empty if they take pictures. */
-  ReadOnlyObjectProperty<Optional<TablePreparation>> table() {
-    return table.getReadOnlyProperty();
+  TriedModels tried() {
+    return tried;
   }
 
   /** Why the last reload of the list failed; null if it succeeded. */
@@ -115,116 +100,47 @@ final class ModelsViewModel {
   private void updateRows() {
     List<ModelRow> now = ModelRow.of(models, runs, datasets);
     if (!now.equals(rows)) {
+      replacingRows = true;
       rows.setAll(now);
+      replacingRows = false;
     }
-    selected.removeIf(prediction -> row(prediction.runId()).isEmpty() && loaded.get());
-    selected.forEach(prediction -> row(prediction.runId()).ifPresent(prediction::update));
-    if (!userHasSelected && loaded.get()) {
-      selectDefaults();
+    if (loaded.get()) {
+      List<ModelRow> kept = tried.runIds().stream().flatMap(id -> row(id).stream()).toList();
+      tried.show(kept.isEmpty() ? rows.stream().limit(1).toList() : kept);
     }
   }
 
   /**
-   * Until the user selects models: up to two in training, then the newest finished ones, all of the
-   * same dataset.
+   * Selects these models; the last one decides about the inputs. A table reports selections of its
+   * own while its rows are replaced, which are ignored.
    */
-  private void selectDefaults() {
-    for (ModelRow row : rows) {
-      boolean sameData =
-          selected.isEmpty() || selected.get(0).row().get().datasetId().equals(row.datasetId());
-      long learning =
-          selected.stream().filter(prediction -> prediction.row().get().learning()).count();
-      boolean fits =
-          sameData
-              && selected.size() < DEFAULT_SELECTED
-              && !(row.learning() && learning >= DEFAULT_LEARNING);
-      if (fits && !isSelected(row.runId())) {
-        add(row);
-      }
+  void select(List<String> runIds) {
+    if (!replacingRows && !runIds.isEmpty()) {
+      tried.show(runIds.stream().flatMap(id -> row(id).stream()).toList());
     }
   }
 
   boolean isSelected(String runId) {
-    return selected.stream().anyMatch(prediction -> prediction.runId().equals(runId));
+    return tried.runIds().contains(runId);
   }
 
-  /** Selects or deselects a model. Deselects models that take other inputs. */
+  /** Adds a model to the selected ones, or removes it unless it is the only one. */
   void toggle(String runId) {
-    userHasSelected = true;
-    if (selected.removeIf(prediction -> prediction.runId().equals(runId))) {
-      return;
+    List<String> runIds = new ArrayList<>(tried.runIds());
+    if (!runIds.remove(runId)) {
+      runIds.add(runId);
     }
-    row(runId)
-        .ifPresent(
-            row -> {
-              if (selected.size() >= MAX_SELECTED) {
-                selected.remove(0);
-              }
-              leadingId = runId;
-              add(row);
-            });
+    select(runIds);
   }
 
-  private void add(ModelRow row) {
-    PredictionViewModel prediction = new PredictionViewModel(row, api, tasks);
-    selected.add(prediction);
-    prediction.loadDetails(this::detailsChanged);
-  }
-
-  private void detailsChanged() {
-    Optional<ModelDetails> wanted = deciding().flatMap(model -> model.details().get());
-    if (wanted.isEmpty()) {
-      return; // Its own details will decide.
-    }
-    selected.removeIf(
-        other ->
-            other.details().get().filter(own -> !own.takesSameInputs(wanted.get())).isPresent());
-    if (!wanted.get().table().equals(table.get())) {
-      ask(null);
-      table.set(wanted.get().table());
-    }
-    askThoseWithoutQuestion();
-  }
-
-  /** While the inputs of the leading model cannot be loaded, another one decides about them. */
-  private Optional<PredictionViewModel> deciding() {
-    return leading()
-        .filter(PredictionViewModel::mayHaveDetails)
-        .or(() -> selected.stream().filter(PredictionViewModel::mayHaveDetails).findFirst());
-  }
-
-  private void askThoseWithoutQuestion() {
-    ModelQuestion current = question;
-    if (current != null) {
-      selected.stream()
-          .filter(prediction -> prediction.state().get() instanceof PredictionState.NoQuestion)
-          .filter(prediction -> prediction.details().get().isPresent())
-          .forEach(prediction -> prediction.ask(current));
-    }
-  }
-
-  /** The model that decides about the inputs: the one that the user selected last. */
-  Optional<PredictionViewModel> leading() {
-    return selected.stream()
-        .filter(prediction -> prediction.runId().equals(leadingId))
-        .findFirst()
-        .or(() -> selected.stream().findFirst());
+  /** The model that actions apply to; empty while several are compared. */
+  Optional<ModelRow> onlySelected() {
+    List<String> runIds = tried.runIds();
+    return runIds.size() == 1 ? row(runIds.get(0)) : Optional.empty();
   }
 
   private Optional<ModelRow> row(String runId) {
     return rows.stream().filter(row -> row.runId().equals(runId)).findFirst();
-  }
-
-  /** Asks all selected models; null removes the question. */
-  void ask(@Nullable ModelQuestion newest) {
-    question = newest;
-    for (PredictionViewModel prediction : selected) {
-      if (newest == null) {
-        prediction.clear();
-      } else if (prediction.details().get().isPresent()) {
-        prediction.ask(newest);
-      }
-    }
   }
 
   /** Downloads the file of a finished model and reports progress. */

@@ -17,15 +17,17 @@ import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import javafx.animation.PauseTransition;
 import javafx.beans.binding.Bindings;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** Shows a model and its prediction for the current question. */
@@ -33,27 +35,32 @@ final class PredictionCard extends VBox {
   /** Leaves room for the similar training pictures. */
   private static final int CLASSES_ABOVE_PICTURES = 4;
 
+  /** Most answers come sooner, and a note that they are pending would only flicker. */
+  private static final Duration PATIENCE = Duration.millis(300);
+
   private final PredictionViewModel prediction;
   private final Translations texts;
   private final Label name = LabelFactory.of("", "card-title");
   private final Label description = LabelFactory.wrapped("", "caption");
-  private final Label hint = LabelFactory.wrapped("", "empty-hint");
+  private final Label hint = LabelFactory.wrapped("", "answer-hint");
   private final Label source = LabelFactory.wrapped("", "caption");
   private final ProbabilityBars bars;
   private final Label verdict = LabelFactory.wrapped("", "verdict");
-  private final Label number = LabelFactory.of("", "big-title");
+  private final Label answer = LabelFactory.wrapped("", "big-title", "answer");
+  private final PauseTransition patience = new PauseTransition(PATIENCE);
+  private final VBox body;
   private final PredictionRemarks remarks;
   private final VBox similar = new VBox();
   private final Button retry;
-  private final VBox explanation;
 
   /**
    * Creates the card.
    *
    * @param position position among the cards from 0; selects the colour
-   * @param close removes the card
+   * @param close removes the card; null if it is the only one
    */
-  PredictionCard(PredictionViewModel prediction, int position, Translations texts, Runnable close) {
+  PredictionCard(
+      PredictionViewModel prediction, int position, Translations texts, @Nullable Runnable close) {
     this.prediction = prediction;
     this.texts = texts;
     this.bars = new ProbabilityBars(texts.formats());
@@ -63,19 +70,26 @@ final class PredictionCard extends VBox {
     name.setMinHeight(USE_PREF_SIZE);
     HBox.setHgrow(name, Priority.ALWAYS);
     getStyleClass().addAll("card", "prediction-card", "series-" + (position + 1));
-    Node button = Buttons.icon(Material2AL.CLOSE, texts.get("models.askNoMore"), close);
-    HBox head = new HBox(name, LabelFactory.spacer(), button);
+    HBox head = new HBox(name, LabelFactory.spacer());
+    if (close != null) {
+      head.getChildren().add(Buttons.icon(Material2AL.CLOSE, texts.get("models.askNoMore"), close));
+    }
     head.getStyleClass().add("card-head");
     this.retry = Buttons.of(texts.get("models.retry"), this::loadDetailsAgain);
     retry.managedProperty().bind(retry.visibleProperty());
-    this.explanation = new VBox(number, hint, retry);
-    number.managedProperty().bind(number.textProperty().isNotEmpty());
     this.remarks = new PredictionRemarks(texts);
-    explanation.getStyleClass().add("prediction-explanation");
-    StackPane body = new StackPane(explanation, bars);
-    VBox.setVgrow(body, Priority.ALWAYS);
-    verdict.managedProperty().bind(verdict.visibleProperty());
-    getChildren().addAll(head, description, verdict, body, remarks, similar, source);
+    this.body = new VBox(6, answer, hint, retry, remarks, bars, similar);
+    body.getStyleClass().add("prediction-body");
+    for (Label label : List.of(answer, hint, verdict)) {
+      label.managedProperty().bind(label.textProperty().isNotEmpty());
+    }
+    bars.managedProperty().bind(bars.visibleProperty());
+    ScrollPane scroll = new ScrollPane(body);
+    scroll.setFitToWidth(true);
+    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    VBox.setVgrow(scroll, Priority.ALWAYS);
+    getChildren().addAll(head, description, verdict, scroll, source);
+    patience.setOnFinished(event -> showPending());
     similar.managedProperty().bind(Bindings.isNotEmpty(similar.getChildren()));
     prediction.similar().addListener((property, before, now) -> showSimilar());
     prediction.row().addListener((row, before, now) -> showModel());
@@ -122,37 +136,65 @@ final class PredictionCard extends VBox {
     PredictionState state = prediction.state().get();
     List<ClassAccuracy> classes =
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
-    String problem = new ClassAccuracyTexts(texts).problem(classes);
-    PredictedNumber predicted =
-        state instanceof PredictionState.Predicted given ? given.prediction().number() : null;
-    number.setText(predicted == null ? "" : texts.formats().amount(predicted.value()));
-    remarks.show(state);
-    verdict.setText(problem);
-    verdict.setVisible(!problem.isEmpty());
-    // Until there is a question, the space shows how good the answers will be.
-    boolean showsAccuracy = state instanceof PredictionState.NoQuestion && !classes.isEmpty();
-    boolean showsBars =
-        (state instanceof PredictionState.Predicted && predicted == null) || showsAccuracy;
-    bars.setVisible(showsBars);
-    explanation.setVisible(!showsBars);
-    if (state instanceof PredictionState.Predicted result) {
-      if (showsBars) {
-        bars.show(
-            result.prediction(),
-            prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES);
-      } else {
-        explain(state);
-      }
-      // Other models answer so quickly that the text would only flicker.
-      boolean outdated = hasEncoder() && prediction.pending().get();
-      source.setText(outdated ? texts.get("models.asking") : sourceText(result.prediction()));
-    } else if (showsAccuracy) {
+    verdict.setText(new ClassAccuracyTexts(texts).problem(classes));
+    answer.setText("");
+    source.setText("");
+    bars.setVisible(false);
+    body.getStyleClass().remove("stale");
+    // An answer to a guessed cell would be taken for one to the typed cell.
+    boolean readable = state.unreadableColumns().isEmpty();
+    remarks.show(readable ? state : new PredictionState.NoQuestion());
+    explain(state);
+    if (state instanceof PredictionState.Predicted result && readable) {
+      showAnswer(result.prediction());
+    } else if (state instanceof PredictionState.NoQuestion && !classes.isEmpty()) {
+      // Until there is a question, the space shows how good the answers will be.
       bars.show(classes);
-      source.setText(texts.get("models.accuracyByClass"));
-    } else {
-      source.setText("");
-      explain(state);
+      bars.setVisible(true);
+      hint.setText(texts.get("models.accuracyByClass"));
     }
+    awaitAnswer();
+  }
+
+  private void showAnswer(Prediction result) {
+    PredictedNumber number = result.number();
+    LocalFormats formats = texts.formats();
+    String value =
+        number == null ? result.classes().get(0).label() : formats.amount(number.value());
+    answer.setText(
+        prediction
+            .details()
+            .get()
+            .flatMap(ModelDetails::labelName)
+            .map(label -> label + ": " + value)
+            .orElse(value));
+    source.setText(sourceText(result));
+    if (number == null) {
+      bars.show(
+          result, prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES);
+      bars.setVisible(true);
+    } else {
+      hint.setText(
+          texts.get("models.number", formats.amount(number.low()), formats.amount(number.high())));
+    }
+  }
+
+  private void awaitAnswer() {
+    patience.stop();
+    if (prediction.pending().get()
+        && prediction.state().get() instanceof PredictionState.Predicted) {
+      if (hasEncoder()) {
+        showPending();
+      } else {
+        patience.playFromStart();
+      }
+    }
+  }
+
+  /** The answer on the card belongs to the question before. */
+  private void showPending() {
+    source.setText(texts.get("models.asking"));
+    body.getStyleClass().add("stale");
   }
 
   /** Says why there is no prediction, such as that the model's inputs could not be loaded. */
@@ -165,7 +207,9 @@ final class PredictionCard extends VBox {
         failure.map(DetailsFailure::failure).map(this::happened).orElseGet(() -> hintText(state)));
     retry.setVisible(failure.isPresent());
     hint.getStyleClass().remove("wrong");
-    if (failure.isPresent() || state instanceof PredictionState.Failed) {
+    if (failure.isPresent()
+        || state instanceof PredictionState.Failed
+        || !state.unreadableColumns().isEmpty()) {
       hint.getStyleClass().add("wrong");
     }
   }
@@ -175,11 +219,9 @@ final class PredictionCard extends VBox {
   }
 
   private String hintText(PredictionState state) {
-    if (state instanceof PredictionState.Predicted result && result.prediction().number() != null) {
-      PredictedNumber answer = result.prediction().number();
-      LocalFormats formats = texts.formats();
-      return texts.get(
-          "models.number", formats.amount(answer.low()), formats.amount(answer.high()));
+    if (state instanceof PredictionState.Predicted) {
+      List<String> columns = state.unreadableColumns();
+      return columns.isEmpty() ? "" : texts.get("models.unreadable", String.join(", ", columns));
     }
     if (state instanceof PredictionState.Failed failed) {
       return happened(failed.failure());
@@ -188,7 +230,11 @@ final class PredictionCard extends VBox {
       return texts.get(hasEncoder() ? "models.askingEncoder" : "models.asking");
     }
     return texts.get(
-        prediction.details().get().isEmpty() ? "models.loading" : "models.nothingToAsk");
+        prediction
+            .details()
+            .get()
+            .map(details -> "models.takes." + details.kind().key())
+            .orElse("models.loading"));
   }
 
   private boolean hasEncoder() {

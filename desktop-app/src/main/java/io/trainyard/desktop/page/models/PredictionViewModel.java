@@ -76,11 +76,6 @@ final class PredictionViewModel {
     return detailsFailure.getReadOnlyProperty();
   }
 
-  /** Whether the details are known or still being loaded. */
-  boolean mayHaveDetails() {
-    return details.get().isPresent() || detailsFailure.get().isEmpty();
-  }
-
   /**
    * Loads the details.
    *
@@ -121,7 +116,7 @@ final class PredictionViewModel {
     boolean further =
         now.checkpointIteration() != before.checkpointIteration()
             || now.learning() != before.learning();
-    if (before.learning() && !now.learning()) {
+    if (before.learning() && !now.learning() && details.get().isPresent()) {
       loadDetails(() -> {});
     }
     if (further && question != null) {

@@ -11,19 +11,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 
 /**
  * A share for each class as bars, in class order: its probability or accuracy. Shows at most ten.
  */
-final class ProbabilityBars extends VBox {
+final class ProbabilityBars extends GridPane {
   static final int MAX_CLASSES = 10;
-  private static final int DIGITS = 2;
+
   private static final int NONE = -1;
+  private static final double MIN_METER_WIDTH = 16;
 
   private final LocalFormats formats;
   private final List<Bar> bars = new ArrayList<>();
@@ -31,6 +32,10 @@ final class ProbabilityBars extends VBox {
   ProbabilityBars(LocalFormats formats) {
     this.formats = formats;
     getStyleClass().add("class-bars");
+    ColumnConstraints meters =
+        new ColumnConstraints(MIN_METER_WIDTH, MIN_METER_WIDTH, Double.MAX_VALUE);
+    meters.setHgrow(Priority.ALWAYS);
+    getColumnConstraints().setAll(new ColumnConstraints(), meters);
   }
 
   /** Reuses the rows, so that the layout stays stable while the user draws. */
@@ -54,11 +59,12 @@ final class ProbabilityBars extends VBox {
   private void show(List<ClassProbability> shown, int best) {
     while (bars.size() < shown.size()) {
       Bar bar = new Bar();
+      addRow(bars.size(), bar.name, bar.meter, bar.share);
       bars.add(bar);
-      getChildren().add(bar);
     }
     while (bars.size() > shown.size()) {
-      getChildren().remove(bars.remove(bars.size() - 1));
+      Bar bar = bars.remove(bars.size() - 1);
+      getChildren().removeAll(bar.name, bar.meter, bar.share);
     }
     for (int i = 0; i < shown.size(); i++) {
       bars.get(i).show(shown.get(i), shown.get(i).index() == best);
@@ -73,26 +79,21 @@ final class ProbabilityBars extends VBox {
         .toList();
   }
 
-  private final class Bar extends HBox {
-    private final Label name = LabelFactory.of("", "class-name");
+  private final class Bar {
+    private final Label name = LabelFactory.wrapped("", "class-name");
     private final ProgressMeter meter = new ProgressMeter();
     private final Label share = LabelFactory.of("", "class-share");
-
-    Bar() {
-      getStyleClass().add("class-bar");
-      setAlignment(Pos.CENTER_LEFT);
-      HBox.setHgrow(meter, Priority.ALWAYS);
-      getChildren().addAll(name, meter, share);
-    }
 
     void show(ClassProbability one, boolean best) {
       name.setText(one.label());
       meter.show(one.probability());
-      share.setText(formats.fixed(one.probability(), DIGITS));
-      setAccessibleText(one.label() + " " + formats.percent(one.probability()));
-      getStyleClass().remove("best");
-      if (best) {
-        getStyleClass().add("best");
+      share.setText(formats.percent(one.probability()));
+      meter.setAccessibleText(one.label() + " " + share.getText());
+      for (Node node : List.of(meter, share)) {
+        node.getStyleClass().remove("best");
+        if (best) {
+          node.getStyleClass().add("best");
+        }
       }
     }
   }

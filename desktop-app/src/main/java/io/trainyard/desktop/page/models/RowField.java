@@ -3,18 +3,23 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.desktop.control.ErrorMark;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.VBox;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,7 @@ final class RowField {
   private final String example;
   private final String empty;
   private final Control control;
+  private final Label note = LabelFactory.wrapped("", "field-hint");
 
   /**
    * Creates the field with the column's example.
@@ -126,6 +132,18 @@ final class RowField {
     return control;
   }
 
+  /** The control, and below it what is wrong with its cell. */
+  Node withNote() {
+    note.managedProperty().bind(note.textProperty().isNotEmpty());
+    return new VBox(2, control, note);
+  }
+
+  void markUnreadable(boolean unreadable, Translations texts) {
+    Optional<String> error =
+        unreadable ? Optional.of(texts.get("models.row.unreadable", example)) : Optional.empty();
+    ErrorMark.show(control, note, error, "");
+  }
+
   String name() {
     return name;
   }
@@ -138,7 +156,7 @@ final class RowField {
     show("");
   }
 
-  private void show(String value) {
+  void show(String value) {
     if (control instanceof TextInputControl field) {
       field.setText(value);
     } else if (control instanceof ComboBox<?> choice) {

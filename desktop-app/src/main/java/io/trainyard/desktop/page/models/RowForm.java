@@ -11,15 +11,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.animation.PauseTransition;
+import javafx.event.ActionEvent;
+import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A form with the columns that a model has learned from, filled with a row of its training data.
- * Asks again shortly after each change.
+ * Asks again shortly after each change, and at once on Enter.
  */
 final class RowForm {
   private static final Duration TYPING_PAUSE = Duration.millis(250);
@@ -39,13 +41,15 @@ final class RowForm {
   private final GridPane grid = new GridPane();
   private final PauseTransition pause = new PauseTransition(TYPING_PAUSE);
   private final TitledCard card;
+  private @Nullable TablePreparation shown;
 
   /**
    * Creates the empty form.
    *
    * @param onChange receives the cells by column name
+   * @param openFile the button for a whole file
    */
-  RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange) {
+  RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
     this.texts = texts;
     this.onChange = onChange;
     pause.setOnFinished(event -> ask());
@@ -53,21 +57,25 @@ final class RowForm {
     ColumnConstraints controls = new ColumnConstraints();
     controls.setHgrow(Priority.ALWAYS);
     grid.getColumnConstraints().setAll(names, controls);
+    grid.addEventHandler(ActionEvent.ACTION, enter -> ask());
     grid.setHgap(10);
     grid.setVgap(6);
     grid.getStyleClass().add("row-form");
     ScrollPane scroll = new ScrollPane(grid);
     scroll.setFitToWidth(true);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    HBox buttons =
-        new HBox(
+    FlowPane buttons =
+        new FlowPane(
+            8,
             8,
             Buttons.of(
                 texts.get("models.row.example"), () -> fields.forEach(RowField::showExample)),
-            Buttons.of(texts.get("models.clear"), () -> fields.forEach(RowField::clear)));
+            Buttons.of(texts.get("models.clear"), () -> fields.forEach(RowField::clear)),
+            openFile);
     card = new TitledCard(texts.get("models.row"), scroll, buttons);
     card.getStyleClass().add("drawing-card");
     card.setId("row-form");
+    card.note().setText(texts.get("models.orDropFile"));
   }
 
   Node node() {
@@ -80,20 +88,39 @@ final class RowForm {
 
   /** Shows the columns and asks about their example. */
   void show(TablePreparation table) {
+    build(table);
+    ask();
+  }
+
+  /** Shows the same columns as another model knows them, which may have other words. */
+  void showKeepingCells(TablePreparation table) {
+    if (!table.equals(shown)) {
+      Map<String, @Nullable Object> cells = cells();
+      build(table);
+      fields.forEach(field -> field.show(Objects.toString(cells.get(field.name()), "")));
+      ask();
+    }
+  }
+
+  void markUnreadable(List<String> columns) {
+    fields.forEach(field -> field.markUnreadable(columns.contains(field.name()), texts));
+  }
+
+  private void build(TablePreparation table) {
+    shown = table;
     grid.getChildren().clear();
     card.setTitle(texts.get(table.inputs().isEmpty() ? "models.text" : "models.row"));
     fields.clear();
     table.texts().forEach(this::addText);
     for (InputColumn input : table.inputs()) {
       RowField field = new RowField(input, texts, pause::playFromStart);
-      Label name = LabelFactory.of(input.name(), "field-label");
+      Label name = LabelFactory.wrapped(input.name(), "field-label", "column-name");
+      GridPane.setValignment(name, VPos.TOP);
       name.setLabelFor(field.control());
-      name.setTooltip(new Tooltip(input.name()));
-      grid.addRow(grid.getRowCount(), name, field.control());
+
+      grid.addRow(grid.getRowCount(), name, field.withNote());
       fields.add(field);
     }
-    pause.stop();
-    ask();
   }
 
   /** Sentences get the whole width, below their name. */
@@ -106,8 +133,13 @@ final class RowForm {
   }
 
   private void ask() {
+    pause.stop();
+    onChange.accept(cells());
+  }
+
+  private Map<String, @Nullable Object> cells() {
     Map<String, @Nullable Object> cells = new LinkedHashMap<>();
     fields.forEach(field -> cells.put(field.name(), field.value()));
-    onChange.accept(cells);
+    return cells;
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.FileToClassify;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
@@ -34,6 +35,10 @@ class ClassifiedPicturesViewModelTest {
     }
   }
 
+  private List<Path> found() {
+    return FileToClassify.of(List.of(folder)).stream().map(FileToClassify::path).toList();
+  }
+
   private List<String> names() {
     return pictures.pictures().stream().map(one -> "" + one.file().getFileName()).toList();
   }
@@ -42,7 +47,7 @@ class ClassifiedPicturesViewModelTest {
   void showsTheLeastCertainFirst() throws IOException {
     create("a90.png", "deep/er/b55.JPG", "c70.webp", "notes.txt", "._a90.png");
 
-    pictures.start(model, List.of(folder));
+    pictures.start(model, found());
     assertThat(pictures.running().get()).isTrue();
     tasks.doAll();
 
@@ -54,7 +59,7 @@ class ClassifiedPicturesViewModelTest {
   @Test
   void aCancelledClassificationAddsNothing() throws IOException {
     create("a90.png");
-    pictures.start(model, List.of(folder));
+    pictures.start(model, found());
 
     pictures.cancel();
     tasks.doAll();
@@ -64,11 +69,13 @@ class ClassifiedPicturesViewModelTest {
   }
 
   @Test
-  void saysThatAFolderHasNoPictures() {
-    pictures.start(model, List.of(folder));
+  void savesTheAnswersInTheOrderOfTheFilesAndWithoutFormulas() {
+    pictures.start(model, List.of(Path.of("b55.png"), Path.of("=a90.png")));
     tasks.doAll();
 
-    assertThat(pictures.error().get()).contains("contains no pictures");
+    assertThat(pictures.csv().lines())
+        .containsExactly(
+            "file,prediction,probability,unfamiliar", "'=a90.png,cat,0.9,", "b55.png,cat,0.55,");
   }
 
   @Test
@@ -76,7 +83,7 @@ class ClassifiedPicturesViewModelTest {
     create("a90.png");
     api.down = true;
 
-    pictures.start(model, List.of(folder));
+    pictures.start(model, found());
     tasks.doAll();
 
     assertThat(pictures.error().get()).isEqualTo("No master answers.");

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.models;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumericColumnFormat;
@@ -24,6 +25,8 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +47,8 @@ final class FakeModelApi implements ModelApi {
   @Nullable TrainyardException detailsProblem;
   Runnable beforeListReturns = () -> {};
   int bestClass = 7;
+  String answersCsv = "";
+  @Nullable Path answersFile;
 
   @Override
   public List<ModelView> list() {
@@ -84,7 +89,11 @@ final class FakeModelApi implements ModelApi {
   public Prediction predict(String runId, Map<String, @Nullable Object> row) {
     requests.add("predict " + runId + " " + row);
     check();
-    return predict(runId, new byte[0]);
+    Prediction answer = predict(runId, new byte[0]);
+    return "abc".equals(row.get("age"))
+        ? answer.withNotes(
+            List.of(ImportNote.CELL_UNREADABLE.sentence("age", "abc", "a number", "28")))
+        : answer;
   }
 
   @Override
@@ -105,6 +114,20 @@ final class FakeModelApi implements ModelApi {
                   null);
             })
         .toList();
+  }
+
+  @Override
+  public List<String> predictFile(
+      String runId, Path file, Path answers, TransferProgress progress) {
+    requests.add("predict " + runId + " " + file.getFileName());
+    check();
+    answersFile = answers;
+    try {
+      Files.writeString(answers, answersCsv);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return List.of("A note about the file.");
   }
 
   @Override

@@ -39,12 +39,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.event.Event;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -100,7 +102,9 @@ class ModelsPageTest {
           onWindow(
               () -> {
                 ModelsPage page = shown(theme);
-                page.pad().setDrawing(seven());
+                table(page).getSelectionModel().selectRange(0, 3);
+                held.doAll();
+                page.trying().pad().setDrawing(seven());
                 held.doAll();
                 List<String> seen = words(page.node());
                 picture(page, theme);
@@ -123,7 +127,9 @@ class ModelsPageTest {
         onWindow(
             () -> {
               ModelsPage page = shown(Theme.LIGHT);
-              page.pad().setDrawing(seven());
+              table(page).getSelectionModel().selectAll();
+              held.doAll();
+              page.trying().pad().setDrawing(seven());
               held.doAll();
               picture(page, Theme.LIGHT, "models-similar");
               return words(page.node());
@@ -143,25 +149,76 @@ class ModelsPageTest {
               return words(page.node());
             });
 
-    assertThat(words).contains("No models yet", "No model selected");
+    assertThat(words).contains("No models yet");
   }
 
   @Test
   void offersTheCommandsOfTheSelectedModelInAMenu() throws Exception {
     api.models.add(FakeModelApi.model("cnn-19", ModelType.CNN, 0.9881, "production"));
 
-    List<String> before = onWindow(() -> offered(shown(Theme.DARK)));
-    List<String> offered =
-        onWindow(
-            () -> {
-              ModelsPage page = shown(Theme.DARK);
-              ((TableView<?>) page.node().lookup(".table-view")).getSelectionModel().select(0);
-              return offered(page);
-            });
+    List<String> offered = onWindow(() -> offered(shown(Theme.DARK)));
 
-    assertThat(before).containsExactly("Select a model first");
     assertThat(offered)
         .contains("Download as ONNX", "Add label…", "Remove label production", "Delete…");
+  }
+
+  @Test
+  void highlightsAndActsOnTheModelThatIsShown() throws Exception {
+    api.models.add(FakeModelApi.model("digits", ModelType.CNN, 0.98, "first"));
+    api.models.add(FakeModelApi.model("ship", ModelType.MLP, 0.8, "second"));
+    api.details.put("ship", FakeModelApi.tableDetails("ship"));
+    ModelsPage page = onWindow(() -> shown(Theme.DARK));
+    assertShown(page, "digits", "Remove label first");
+
+    // A model with other inputs cannot stand beside the first.
+    change(() -> table(page).getSelectionModel().select(1));
+    assertShown(page, "ship", "Remove label second");
+
+    change(() -> connection.runs(FakeModelApi.learning("live", ModelType.CNN, 1, 400L)));
+    assertShown(page, "ship", "Remove label second");
+
+    change(() -> table(page).getSortOrder().add(column(table(page), "Expected score")));
+    assertShown(page, "ship", "Remove label second");
+
+    change(() -> table(page).getSelectionModel().clearSelection());
+    assertShown(page, "ship", "Remove label second");
+  }
+
+  @Test
+  void offersNoActionWhileSeveralModelsAreCompared() throws Exception {
+    Stream.of("a", "b", "c", "d", "e")
+        .forEach(run -> api.models.add(FakeModelApi.model(run, ModelType.CNN, 0.9)));
+    ModelsPage page = onWindow(() -> shown(Theme.DARK));
+
+    change(() -> table(page).getSelectionModel().selectAll());
+
+    assertThat(onWindow(() -> highlighted(page))).containsExactly("b", "c", "d", "e");
+    assertThat(onWindow(() -> offered(page))).containsExactly("Select one model first");
+    assertThat(((Parent) page.actions().get(1)).getChildrenUnmodifiable())
+        .allMatch(Node::isDisabled);
+  }
+
+  private void change(Runnable action) throws Exception {
+    onWindow(
+        () -> {
+          action.run();
+          held.doAll();
+          return true;
+        });
+  }
+
+  private static List<String> highlighted(ModelsPage page) {
+    return table(page).getSelectionModel().getSelectedItems().stream()
+        .map(ModelRow::runId)
+        .toList();
+  }
+
+  private static void assertShown(ModelsPage page, String run, String command) throws Exception {
+    assertThat(onWindow(() -> highlighted(page))).containsExactly(run);
+    assertThat(onWindow(() -> words(page.trying())))
+        .filteredOn(word -> word.startsWith("mnist-"))
+        .containsExactly("mnist-" + run);
+    assertThat(onWindow(() -> offered(page))).contains(command);
   }
 
   @Test
@@ -188,7 +245,7 @@ class ModelsPageTest {
 
   @SuppressWarnings("unchecked")
   private static TableView<ModelRow> table(ModelsPage page) {
-    return (TableView<ModelRow>) page.node().lookup(".table-view");
+    return (TableView<ModelRow>) page.node().lookup(".models-card .table-view");
   }
 
   private static TableColumn<ModelRow, ?> column(TableView<ModelRow> table, String title) {
@@ -270,6 +327,7 @@ class ModelsPageTest {
   }
 
   private static List<String> words(Node node) {
+    node.applyCss();
     return node.lookupAll(".label").stream()
         .filter(Label.class::isInstance)
         .map(label -> ((Label) label).getText())

@@ -37,30 +37,21 @@ class ModelsViewModelTest {
   }
 
   @Test
-  void selectsSomeModelsUntilTheUserDoes() {
-    models.clusterChanged(
-        snapshot(
-            List.of(
-                FakeModelApi.learning("live1", ModelType.CNN, 1, 5L),
-                FakeModelApi.learning("live2", ModelType.LSTM, 1, 5L),
-                FakeModelApi.learning("live3", ModelType.MLP, 1, 5L))));
+  void selectsTheFirstModelAndKeepsItWhenOthersArrive() {
     finished("a", "b");
-    assertThat(asked()).containsExactly("live1", "live2", "a");
+    assertThat(asked()).containsExactly("a");
 
-    models.toggle("live2");
-    models.toggle("b");
-    finished("c");
+    models.clusterChanged(snapshot(List.of(FakeModelApi.learning("live1", ModelType.CNN, 1, 5L))));
 
-    assertThat(asked()).containsExactly("live1", "a", "b");
+    assertThat(asked()).containsExactly("a");
   }
 
   @Test
   void replacesTheFirstModelWhenTooManyAreSelected() {
     finished("a", "b", "c", "d", "e");
-    models.toggle("d");
-    models.toggle("e");
+    List.of("b", "c", "d", "e").forEach(models::toggle);
 
-    assertThat(asked()).hasSize(ModelsViewModel.MAX_SELECTED).containsExactly("b", "c", "d", "e");
+    assertThat(asked()).hasSize(TriedModels.MAX_MODELS).containsExactly("b", "c", "d", "e");
   }
 
   @Test
@@ -68,7 +59,7 @@ class ModelsViewModelTest {
     finished("a");
     for (int length = 1; length <= 5; length++) {
       byte[] picture = new byte[length];
-      models.ask(new ModelQuestion.Picture(() -> picture));
+      models.tried().ask(new ModelQuestion.Picture(() -> picture));
     }
     assertThat(held.waiting()).isEqualTo(1);
 
@@ -81,8 +72,8 @@ class ModelsViewModelTest {
   @Test
   void ignoresAPredictionForAClearedDrawing() {
     finished("a");
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
-    models.ask(null);
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(null);
     held.doAll();
 
     assertThat(answer()).isEqualTo(new PredictionState.NoQuestion());
@@ -93,7 +84,7 @@ class ModelsViewModelTest {
     finished();
     models.clusterChanged(
         snapshot(List.of(FakeModelApi.learning("live1", ModelType.CNN, 1, 500L))));
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
     held.doAll();
     models.clusterChanged(
         snapshot(List.of(FakeModelApi.learning("live1", ModelType.CNN, 1, 500L))));
@@ -111,7 +102,7 @@ class ModelsViewModelTest {
   void showsAFailureUntilTheNextImageSucceeds() {
     finished("a");
     api.down = true;
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
     held.doAll();
     assertThat(answer())
         .isInstanceOfSatisfying(
@@ -123,7 +114,7 @@ class ModelsViewModelTest {
     assertThat(models.rows()).hasSize(1);
 
     api.down = false;
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
     models.refresh();
     held.doAll();
 
@@ -189,11 +180,11 @@ class ModelsViewModelTest {
   }
 
   private List<String> asked() {
-    return models.selected().stream().map(PredictionViewModel::runId).toList();
+    return models.tried().models().stream().map(PredictionViewModel::runId).toList();
   }
 
   private PredictionState answer() {
-    return models.selected().get(0).state().get();
+    return models.tried().models().get(0).state().get();
   }
 
   @Test
@@ -203,19 +194,17 @@ class ModelsViewModelTest {
     api.details.put("ship", FakeModelApi.tableDetails("ship"));
     models.refresh();
     held.doAll();
-    models.toggle("digits");
-    models.toggle("ship");
-    models.toggle("digits");
+    models.select(List.of("ship", "digits"));
     held.doAll();
-    assertThat(models.table().get()).isEmpty();
+    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isEmpty();
     assertThat(models.isSelected("ship")).isFalse();
 
     models.toggle("ship");
     held.doAll();
-    models.ask(new ModelQuestion.Row(Map.of("age", "22")));
+    models.tried().ask(new ModelQuestion.Row(Map.of("age", "22")));
     held.doAll();
 
-    assertThat(models.table().get()).isPresent();
+    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
     assertThat(models.isSelected("digits")).isFalse();
     assertThat(api.requests).contains("predict ship {age=22}");
   }
@@ -225,9 +214,9 @@ class ModelsViewModelTest {
     api.details.put("ship", FakeModelApi.tableDetails("ship"));
     api.detailsProblem = new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "No master answers.");
     finished("ship");
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
     held.doAll();
-    PredictionViewModel ship = models.selected().get(0);
+    PredictionViewModel ship = models.tried().models().get(0);
 
     assertThat(ship.details().get()).isEmpty();
     assertThat(api.requests).isEmpty();
@@ -239,21 +228,20 @@ class ModelsViewModelTest {
     held.doAll();
 
     assertThat(ship.detailsFailure().get()).isEmpty();
-    assertThat(models.table().get()).isPresent();
+    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
   }
 
   @Test
-  void anotherModelDecidesWhileTheInputsOfTheLeadingOneCannotBeLoaded() {
+  void anotherModelDecidesWhileTheInputsOfTheLastOneCannotBeLoaded() {
     api.details.put("ship", FakeModelApi.tableDetails("ship"));
     finished("ship");
     api.detailsProblem = new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "No master answers.");
     finished("digits");
     models.toggle("digits");
-    models.toggle("digits");
     held.doAll();
 
-    assertThat(models.leading().orElseThrow().runId()).isEqualTo("digits");
-    assertThat(models.table().get()).isPresent();
+    assertThat(models.tried().leading().orElseThrow().runId()).isEqualTo("ship");
+    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
     assertThat(asked()).containsExactly("ship", "digits");
   }
 
@@ -261,7 +249,7 @@ class ModelsViewModelTest {
   void aModelOfAMasterThatCannotTellTakesPictures() {
     api.detailsProblem = new TrainyardException(ErrorCode.NOT_FOUND, "There is no such route.");
     finished("digits");
-    models.ask(new ModelQuestion.Picture(() -> new byte[3]));
+    models.tried().ask(new ModelQuestion.Picture(() -> new byte[3]));
     held.doAll();
 
     assertThat(api.requests).containsExactly("predict digits 3");

@@ -172,6 +172,7 @@ class PredictionCardTest {
         () -> {
           PredictionCard card =
               new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+          new Scene(card).getRoot().applyCss();
           prediction.ask(question);
           assertThat(words(card)).anyMatch(text -> text.contains("loads the encoder"));
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +31,7 @@ class RowFormTest {
   private RowForm form() throws Exception {
     return WindowThread.get(
         () -> {
-          RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add);
+          RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add, new Region());
           form.show(table);
           return form;
         });
@@ -73,7 +74,7 @@ class RowFormTest {
   @Test
   void asksAboutTheTextInABox() throws Exception {
     TextColumn review = new TextColumn("review", "A fine film.", true, 64, 20);
-    RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add);
+    RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add, new Region());
     WindowThread.get(
         () -> {
           form.show(

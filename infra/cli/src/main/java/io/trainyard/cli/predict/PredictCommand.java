@@ -9,6 +9,7 @@ import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
+import io.trainyard.client.TextFiles;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.TrainyardException;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -200,7 +202,7 @@ public final class PredictCommand extends JsonLinesCommand {
 
   /** The model decides what a folder or a .txt file stands for. */
   private Optional<TextFiles> textFiles() {
-    if (!TextFiles.areAmong(files)) {
+    if (!checked(() -> TextFiles.areAmong(files))) {
       return Optional.empty();
     }
     TrainyardClient client = context.client();
@@ -214,15 +216,21 @@ public final class PredictCommand extends JsonLinesCommand {
     return table.hasOnlyOneText() ? Optional.of(new TextFiles(table)) : Optional.empty();
   }
 
-  /** Checks everything that can be wrong before the first prediction. */
-  private List<FileToClassify> checkedFiles() {
-    Optional<TextFiles> textFiles = textFiles();
-    List<FileToClassify> given;
+  private static <T> T checked(Supplier<T> lookAtFiles) {
     try {
-      given = textFiles.map(found -> found.of(files)).orElseGet(() -> FileToClassify.of(files));
+      return lookAtFiles.get();
     } catch (TrainyardException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Checks everything that can be wrong before the first prediction. */
+  private List<FileToClassify> checkedFiles() {
+    Optional<TextFiles> textFiles = textFiles();
+    List<FileToClassify> given =
+        checked(
+            () ->
+                textFiles.map(found -> found.of(files)).orElseGet(() -> FileToClassify.of(files)));
     if (output != null) {
       NewFileCheck.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);

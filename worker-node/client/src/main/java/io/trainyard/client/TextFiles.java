@@ -1,10 +1,10 @@
-package io.trainyard.cli.predict;
+package io.trainyard.client;
 
-import io.trainyard.cli.UsageException;
-import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,11 +17,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Finds the files to classify for a model of one text, for which a .txt file is such a text. */
-record TextFiles(TablePreparation model) {
+public record TextFiles(TablePreparation model) {
   private static final int FIRST_LINE_BYTES = 4096;
 
   /** Whether there is a .txt file among these files or in these folders. */
-  static boolean areAmong(List<Path> given) {
+  public static boolean areAmong(List<Path> given) {
     return given.stream()
         .filter(Files::isReadable)
         .anyMatch(path -> Files.isDirectory(path) ? !textsIn(path).isEmpty() : hasTextName(path));
@@ -32,7 +32,7 @@ record TextFiles(TablePreparation model) {
   }
 
   /** A text has the kind of a picture, because both are sent as whole files. */
-  List<FileToClassify> of(List<Path> given) {
+  public List<FileToClassify> of(List<Path> given) {
     List<FileToClassify> files = new ArrayList<>();
     for (Path path : given) {
       List<Path> texts = Files.isDirectory(path) ? textsIn(path) : List.of();
@@ -51,7 +51,8 @@ record TextFiles(TablePreparation model) {
     try {
       return Multipart.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
     } catch (UncheckedIOException e) {
-      throw new UsageException("The folder \"" + folder + "\" cannot be read.", e);
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "The folder \"" + folder + "\" cannot be read.", e);
     }
   }
 
@@ -71,7 +72,8 @@ record TextFiles(TablePreparation model) {
       // Without these characters, the ASCII of UTF-16 and of a marked file is readable, too.
       return start.replaceAll("[\\x00\uFEFF\uFFFD]", "").lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new UsageException("\"" + file + "\" cannot be read: " + e.getMessage() + ".", e);
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "\"" + file + "\" cannot be read: " + e.getMessage() + ".", e);
     }
   }
 }

@@ -1,0 +1,52 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.text.Translations;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.scene.Node;
+import javafx.stage.FileChooser;
+
+/** Saves answers as a CSV file where the user wants it. Use it on the JavaFX thread. */
+record AnswerSaving(PageContext context) {
+  /** Writes the file, on a background thread. */
+  interface Content {
+    void writeTo(Path target) throws IOException;
+  }
+
+  /**
+   * Asks for the place and saves.
+   *
+   * @param source the file or folder that was answered; the dialog starts beside it
+   */
+  void save(Node owner, Path source, Content content) {
+    Translations texts = context.texts();
+    FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
+    Path folder = source.toAbsolutePath().getParent();
+    if (folder != null && Files.isDirectory(folder)) {
+      chooser.setInitialDirectory(folder.toFile());
+    }
+    String name = String.valueOf(source.getFileName()).replaceFirst("\\.[^.]*$", "");
+    chooser.setInitialFileName(texts.get("models.file.name", name));
+    File target = chooser.showSaveDialog(owner.getScene().getWindow());
+    if (target != null) {
+      context.run(
+          chooser.getTitle(),
+          progress -> {
+            content.writeTo(target.toPath());
+            return target;
+          },
+          saved ->
+              context
+                  .notifications()
+                  .show(
+                      UserNotifications.Kind.SUCCESS,
+                      texts.get("models.file.saved"),
+                      saved.toString()));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.Remarks;
+import io.trainyard.desktop.control.TextTable;
+import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Rows with the answer first, then what to know about it, then the user's own cells. */
+final class AnsweredRowsView extends TextTable<List<String>> {
+  /** A table of recordings has a column for each step, and each column slows the view down. */
+  private static final int MAX_OWN_COLUMNS = 40;
+
+  private final Translations texts;
+
+  AnsweredRowsView(Translations texts) {
+    super(texts.get("models.file.answers"));
+    this.texts = texts;
+  }
+
+  void show(AnsweredTable table, ModelDetails model) {
+    getItems().setAll(table.first());
+    getColumns().clear();
+    int mark = table.columns().size() - AnsweredTable.REMARK_COLUMNS;
+    int answer = mark - (model.predictsNumber() ? PredictedNumber.COLUMNS.size() : 2);
+    String title =
+        model
+            .labelName()
+            .map(name -> texts.get("models.file.answerFor", name))
+            .orElse(texts.get("result.item.answer"));
+    if (model.predictsNumber()) {
+      addColumn(title, row -> amount(row.get(answer)), "strong");
+      addColumn(
+          texts.get("models.file.range"), row -> range(row.get(answer + 1), row.get(answer + 2)));
+    } else {
+      addColumn(title, row -> row.get(answer), "strong");
+      addColumn(texts.get("models.file.probability"), row -> percent(row.get(answer + 1)));
+    }
+    if (table.unfamiliar() > 0) {
+      addColumn(
+          texts.get("models.file.warning"),
+          row ->
+              row.get(mark).equals(Remarks.cell(true)) ? texts.get("models.unfamiliar.short") : "",
+          "warning-text");
+    }
+    IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
+        .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
+    if (table.first().stream().anyMatch(row -> !row.get(mark + 1).isEmpty())) {
+      addColumn(
+          texts.get("models.file.notes"), row -> new ImportNoteTexts(texts).of(row.get(mark + 1)));
+    }
+  }
+
+  private String amount(String cell) {
+    return cell.isEmpty() ? "" : texts.formats().amount(Double.parseDouble(cell));
+  }
+
+  private String range(String low, String high) {
+    return low.isEmpty() ? "" : texts.get("models.between", amount(low), amount(high));
+  }
+
+  private String percent(String cell) {
+    return cell.isEmpty() ? "" : texts.formats().percent(Double.parseDouble(cell));
+  }
+}

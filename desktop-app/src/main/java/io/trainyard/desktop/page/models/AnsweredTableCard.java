@@ -1,0 +1,170 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.client.TransferProgress;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.material2.Material2AL;
+import org.kordamp.ikonli.material2.Material2MZ;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a model answer a whole file, and shows the first rows. All answers wait in a temporary file
+ * until they are saved or closed. Use it on the JavaFX thread.
+ */
+final class AnsweredTableCard {
+  private static final Logger LOG = LoggerFactory.getLogger(AnsweredTableCard.class);
+  private static final int MAX_NOTES = 3;
+
+  private final PageContext context;
+  private final Translations texts;
+  private final ModelApi api;
+  private final Label summary = LabelFactory.wrapped("", "answer-hint");
+  private final Label notes = LabelFactory.wrapped("", "caption");
+  private final Button save;
+  private final AnsweredRowsView rows;
+  private final TitledCard card;
+  private @Nullable RunningTask task;
+  private @Nullable Path answers;
+
+  AnsweredTableCard(PageContext context, ModelApi api, Runnable close) {
+    this.context = context;
+    this.texts = context.texts();
+    this.api = api;
+    this.rows = new AnsweredRowsView(texts);
+    this.save = Buttons.primary(Material2MZ.SAVE_ALT, texts.get("models.file.save"), () -> {});
+    save.getStyleClass().add("small");
+    notes.managedProperty().bind(notes.textProperty().isNotEmpty());
+    VBox.setVgrow(rows, Priority.ALWAYS);
+    card =
+        new TitledCard(texts.get("models.file.answers"), new VBox(2, summary, notes), rows)
+            .withAction(save)
+            .withAction(Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close));
+    card.getStyleClass().add("file-answers");
+  }
+
+  Node node() {
+    return card;
+  }
+
+  /** Says that these files are being answered. */
+  void reset(ModelRow model, List<Path> files) {
+    card.note()
+        .setText(
+            files.size() == 1 ? files.get(0).getFileName() + " · " + model.name() : model.name());
+    summary.setText(texts.get(model.encoder() == null ? "models.asking" : "models.askingEncoder"));
+    summary.getStyleClass().remove("wrong");
+    notes.setText("");
+    rows.getItems().clear();
+    rows.setVisible(false);
+    save.setDisable(true);
+  }
+
+  void showProblem(String sentence) {
+    summary.setText(sentence);
+    summary.getStyleClass().add("wrong");
+  }
+
+  void start(ModelRow model, ModelDetails details, Path file) {
+    RunningTask started =
+        context
+            .tasks()
+            .start(
+                BackgroundTask.of(
+                        texts.get("models.sorting", model.name()),
+                        progress -> answer(model, file, progress))
+                    .onSuccess((AnsweredTable table) -> show(table, details, file))
+                    .onFailure(
+                        failure -> showProblem(FailureMessage.of(texts, failure).happened())));
+    task = started;
+    // The status bar can cancel it, too.
+    started.onEnd(
+        () -> {
+          if (started.isCancelled() && started.equals(task)) {
+            summary.setText(texts.get("models.file.cancelled"));
+          }
+        });
+  }
+
+  private AnsweredTable answer(ModelRow model, Path file, TaskProgressReporter progress)
+      throws IOException {
+    Path target = Files.createTempFile("trainyard-answers", ".csv");
+    target.toFile().deleteOnExit();
+    TransferProgress sent =
+        (bytes, total) ->
+            progress.report(
+                bytes < total ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
+    return AnsweredTable.read(target, api.predictFile(model.runId(), file, target, sent));
+  }
+
+  private void show(AnsweredTable table, ModelDetails details, Path source) {
+    answers = table.file();
+    summary.setText(summary(table));
+    List<String> sentences = table.notes().stream().map(new ImportNoteTexts(texts)::of).toList();
+    notes.setText(
+        String.join("\n", sentences.subList(0, Math.min(MAX_NOTES, sentences.size())))
+            + (sentences.size() > MAX_NOTES ? " …" : ""));
+    notes.setTooltip(new Tooltip(String.join("\n", sentences)));
+    rows.show(table, details);
+    rows.setVisible(true);
+    save.setDisable(false);
+    save.setOnAction(
+        event ->
+            new AnswerSaving(context).save(card, source, target -> copy(table.file(), target)));
+  }
+
+  /** Files.copy would give the target the narrow rights of a temporary file. */
+  private static void copy(Path answers, Path target) throws IOException {
+    try (InputStream in = Files.newInputStream(answers);
+        OutputStream out = Files.newOutputStream(target)) {
+      in.transferTo(out);
+    }
+  }
+
+  private String summary(AnsweredTable table) {
+    return Stream.of(
+            texts.get("models.file.count", table.total() - table.unanswered()),
+            table.unanswered() > 0 ? texts.get("models.file.unanswered", table.unanswered()) : "",
+            table.unfamiliar() > 0 ? texts.get("models.file.unfamiliar", table.unfamiliar()) : "",
+            table.total() > table.first().size()
+                ? texts.get("models.file.first", table.first().size())
+                : "")
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(" · "));
+  }
+
+  void stop() {
+    RunningTask running = task;
+    task = null;
+    if (running != null) {
+      running.cancel();
+    }
+    if (answers != null && !answers.toFile().delete()) {
+      LOG.atDebug().addKeyValue("file", answers).log("Answers stay until the program ends");
+    }
+    answers = null;
+  }
+}
