@@ -1,5 +1,6 @@
 package io.trainyard.desktop;
 
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
@@ -19,6 +20,7 @@ public final class DesktopMain {
   private DesktopMain() {}
 
   public static void main(String[] args) {
+    Downloader.allowProxyPasswords();
     if (args.length == 2 && args[0].equals("--screenshots")) {
       Screenshots.request(Path.of(args[1]));
     }

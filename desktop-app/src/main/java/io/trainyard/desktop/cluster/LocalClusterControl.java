@@ -1,7 +1,9 @@
 package io.trainyard.desktop.cluster;
 
+import io.trainyard.contract.download.Download;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -48,11 +50,15 @@ public final class LocalClusterControl {
    * Starts the local cluster and returns when it is ready. Cancelling the task does not stop the
    * cluster.
    *
+   * @param onJavaDownload is called only if this computer lacks the Java for Cassandra
    * @param onStatus receives each status on this thread
    * @throws LocalClusterException with a sentence for users if the start failed
    */
   public LocalClusterStatus start(
-      boolean full, TaskProgressReporter progress, Consumer<LocalClusterStatus> onStatus)
+      boolean full,
+      TaskProgressReporter progress,
+      Download.Progress onJavaDownload,
+      Consumer<LocalClusterStatus> onStatus)
       throws IOException, InterruptedException {
     Optional<LocalClusterStatus> now = supervisor().status();
     if (now.isPresent() && !now.get().phase().isAlive()) {
@@ -62,7 +68,9 @@ public final class LocalClusterControl {
     if (now.isEmpty()) {
       Topology topology = full ? Topology.full() : Topology.standard();
       RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
-      new SupervisorLauncher(SupervisorOptions.of(home.active(), topology, ports)).start();
+      SupervisorOptions options = SupervisorOptions.of(home.active(), topology, ports);
+      SystemRequirements.prepare(options.topology(), environment, onJavaDownload);
+      new SupervisorLauncher(options).start();
     }
     return awaitReady(progress, onStatus);
   }

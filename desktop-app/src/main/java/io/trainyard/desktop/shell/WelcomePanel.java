@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.contract.download.Download;
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.Buttons;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Pos;
@@ -192,9 +194,25 @@ final class WelcomePanel {
                 texts.get("welcome.starting"),
                 progress ->
                     localCluster.start(
-                        full, progress, status -> context.tasks().ui().execute(() -> show(status))))
+                        full,
+                        progress,
+                        javaProgress(),
+                        status -> context.tasks().ui().execute(() -> show(status))))
             .onSuccess(this::started)
             .onFailure(this::showStartCard));
+  }
+
+  private Download.Progress javaProgress() {
+    Label line = LabelFactory.of("", "muted");
+    services.getChildren().add(line);
+    AtomicLong shown = new AtomicLong(-1);
+    return (bytes, of) -> {
+      long megabytes = bytes / 1_000_000;
+      if (shown.getAndSet(megabytes) != megabytes) {
+        String text = texts.get("welcome.java", megabytes, of / 1_000_000);
+        context.tasks().ui().execute(() -> line.setText(text));
+      }
+    };
   }
 
   private void cancelStart() {

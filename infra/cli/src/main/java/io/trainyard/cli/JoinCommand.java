@@ -78,8 +78,13 @@ public final class JoinCommand implements Callable<Integer> {
     if (workers < 1) {
       throw new UsageException("--workers must be at least 1.");
     }
+    // Before the token is used up, because both can be refused.
+    Topology topology = Topology.joined(workers);
+    RequestedPorts ports =
+        RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", ""));
     if (joined.exists()) {
-      return move(joined, gateway);
+      move(joined, gateway);
+      return start(topology, ports);
     }
     if (token.isEmpty()) {
       throw new UsageException(
@@ -95,11 +100,11 @@ public final class JoinCommand implements Callable<Integer> {
         gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
     joined.create(
         new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
-    return start();
+    return start(topology, ports);
   }
 
   /** Updates the address of the cluster that this computer has already joined. */
-  private Integer move(JoinedHome joined, GatewayAddress gateway)
+  private void move(JoinedHome joined, GatewayAddress gateway)
       throws IOException, InterruptedException {
     LocalClusterFolder folder = joined.folder();
     JoinedCluster now = JoinedCluster.read(folder.joinedClusterFile());
@@ -113,17 +118,13 @@ public final class JoinCommand implements Callable<Integer> {
         gateway.call(
             now.fingerprint(), (GatewayClient client) -> client.ping(now.membership().secret()));
     now.at(gateway.host(), gateway.port()).write(folder.joinedClusterFile());
-    return start();
   }
 
-  private Integer start() throws IOException, InterruptedException {
+  private Integer start(Topology topology, RequestedPorts ports)
+      throws IOException, InterruptedException {
     TrainyardHome home = console.home();
     SupervisorClient supervisorClient = new SupervisorClient(home);
-    SupervisorOptions wanted =
-        SupervisorOptions.of(
-            home,
-            Topology.joined(workers),
-            RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", "")));
+    SupervisorOptions wanted = SupervisorOptions.of(home, topology, ports);
     LocalClusterStatus ready =
         new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
     new LocalClusterStatusPrinter(console).print(ready, false);

@@ -1,6 +1,8 @@
 package io.trainyard.cli;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.StatusWatch;
@@ -19,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /** Starts the local cluster and prints its progress. For one thread. */
@@ -29,7 +32,7 @@ public final class LocalClusterStartup {
   private final Console console;
   private final SupervisorClient supervisorClient;
   private final Set<String> reportedUp = new HashSet<>();
-  private final Instant startedAt = Instant.now();
+  private Instant startedAt = Instant.now();
 
   public LocalClusterStartup(Console console, SupervisorClient supervisorClient) {
     this.console = console;
@@ -59,6 +62,7 @@ public final class LocalClusterStartup {
       now = Optional.empty();
     }
     if (now.isEmpty()) {
+      prepare(wanted.topology());
       console.print(
           wanted.topology().isJoined()
               ? "Starting workers for the cluster that this computer has joined ..."
@@ -72,6 +76,26 @@ public final class LocalClusterStartup {
     } finally {
       Runtime.getRuntime().removeShutdownHook(hook);
     }
+  }
+
+  private void prepare(Topology topology) throws InterruptedException {
+    TransferProgressLine line =
+        new TransferProgressLine(TerminalOutput.of(console), true, "Java 17", "Unpacking Java 17");
+    AtomicBoolean announced = new AtomicBoolean();
+    try {
+      SystemRequirements.prepare(
+          topology,
+          console.environment(),
+          (bytes, of) -> {
+            if (!announced.getAndSet(true)) {
+              console.print("Downloading Java 17, which Cassandra needs ...");
+            }
+            line.moved(bytes, of == 0 ? -1 : of);
+          });
+    } finally {
+      line.clear();
+    }
+    startedAt = Instant.now();
   }
 
   private void printBackgroundHint() {

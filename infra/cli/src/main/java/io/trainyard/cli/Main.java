@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.cli.doctor.DoctorCommand;
 import io.trainyard.cli.worker.WorkerCommand;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.localcluster.home.ClusterKind;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -61,6 +62,7 @@ public final class Main implements Callable<Integer> {
   }
 
   public static void main(String[] args) {
+    Downloader.allowProxyPasswords();
     Console console = Console.ofThisProcess();
     boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
     System.exit(

@@ -121,7 +121,11 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "io.trainyard.contract..", "java..", "com.fasterxml.jackson..", "org.jspecify..");
+              "io.trainyard.contract..",
+              "java..",
+              "javax.net.ssl..",
+              "com.fasterxml.jackson..",
+              "org.jspecify..");
 
   @ArchTest
   static final ArchRule theSimdLayersUseOnlyTheJdk =

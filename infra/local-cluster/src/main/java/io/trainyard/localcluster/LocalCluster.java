@@ -93,7 +93,8 @@ public final class LocalCluster implements AutoCloseable {
       RequestedPorts ports,
       Installation installation)
       throws IOException, InterruptedException {
-    SystemRequirements.check(topology);
+    // A command has done this already, with progress; a test has not.
+    SystemRequirements.prepare(topology, System.getenv(), (bytes, of) -> {});
     terminateOrphans(home);
     Clock clock = Clock.systemUTC();
     LocalClusterFolder folder = new LocalClusterFolder(home.localClusterFolder(topology.name()));

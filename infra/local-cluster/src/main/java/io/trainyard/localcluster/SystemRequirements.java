@@ -1,11 +1,14 @@
 package io.trainyard.localcluster;
 
+import io.trainyard.contract.download.Download;
+import io.trainyard.localcluster.install.JavaDownload;
 import io.trainyard.localcluster.install.ServiceJava;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -13,24 +16,36 @@ import java.util.stream.IntStream;
 public final class SystemRequirements {
   private SystemRequirements() {}
 
-  static void check(Topology topology) {
+  /**
+   * Checks this computer, and downloads a Java for Cassandra if it has none.
+   *
+   * @throws LocalClusterException if the cluster cannot run here
+   */
+  public static void prepare(
+      Topology topology, Map<String, String> environment, Download.Progress ofJava)
+      throws InterruptedException {
     check(topology, System.getProperty("os.name"));
+    if (!topology.isJoined() && ServiceJava.ofThisMachine().find().isEmpty()) {
+      JavaDownload.ofThisMachine(environment).install(ofJava);
+    }
   }
 
   /** Cassandra 5 has no build for Windows. */
   public static boolean supportsLocalCluster(String system) {
-    return !system.toLowerCase(Locale.ROOT).startsWith("windows");
+    return !isWindows(system);
+  }
+
+  /** Judges a value of os.name. */
+  public static boolean isWindows(String system) {
+    return system.toLowerCase(Locale.ROOT).startsWith("windows");
   }
 
   static void check(Topology topology, String system) {
-    if (!supportsLocalCluster(system)) {
+    if (!topology.isJoined() && !supportsLocalCluster(system)) {
       throw new LocalClusterException(
-          "A local cluster cannot run on Windows, because Cassandra 5 cannot; use docker compose or"
-              + " a remote cluster.");
-    }
-    ServiceJava java = ServiceJava.ofThisMachine();
-    if (java.find().isEmpty()) {
-      throw new LocalClusterException(java.advice());
+          "A local cluster cannot run on Windows, because Cassandra 5 cannot. Run Trainyard in WSL 2,"
+              + " start containers with `trainyard up --compose`, or `trainyard join` the cluster of"
+              + " another computer.");
     }
     Optional<String> missing = missingLoopbackAddress(topology);
     if (missing.isPresent()) {

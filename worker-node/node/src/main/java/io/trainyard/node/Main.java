@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.NativesMissingException;
@@ -10,7 +11,6 @@ import io.trainyard.node.config.EffectiveConfig;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
-import io.trainyard.node.download.Downloader;
 import io.trainyard.node.http.WebServerStartException;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.ZstdLibraryInstaller;

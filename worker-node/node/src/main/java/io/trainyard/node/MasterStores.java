@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -16,7 +17,6 @@ import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.TestChunks;
-import io.trainyard.node.download.Downloader;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;

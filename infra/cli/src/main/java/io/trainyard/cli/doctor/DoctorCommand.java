@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Check whether this computer can run Trainyard.",
-      "The checks start no cluster and use no network. The exit code is 1 if a check fails;"
+      "The checks start no cluster and use the network only with --network or HTTPS_PROXY. The exit code is 1 if a check fails;"
           + " warnings do not count as failures."
     })
 public final class DoctorCommand implements Callable<Integer> {
@@ -31,6 +31,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
+
+  @Option(names = "--network", description = "Also try the downloads that Trainyard may need.")
+  private boolean network;
 
   public DoctorCommand(Console console, ChosenCluster cluster) {
     this.console = console;
@@ -48,7 +51,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private DoctorReport report(String program, TerminalOutput commandOutput)
       throws InterruptedException {
-    List<DoctorFinding> findings = doctor(finding -> {}).examine();
+    List<DoctorFinding> findings = doctor(finding -> {}).examine(network);
     DoctorReport report = DoctorReport.of(program, findings);
     commandOutput.printJson(report);
     return report;
@@ -62,7 +65,8 @@ public final class DoctorCommand implements Callable<Integer> {
     commandOutput.print(program);
     commandOutput.print("");
     DoctorReport report =
-        DoctorReport.of(program, doctor(finding -> show(finding, text, commandOutput)).examine());
+        DoctorReport.of(
+            program, doctor(finding -> show(finding, text, commandOutput)).examine(network));
     commandOutput.redraw("");
     commandOutput.print("");
     commandOutput.print(text.end(report));

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.ClassPath;
@@ -21,7 +22,6 @@ import java.util.Map;
  * the window stops it.
  */
 public final class SupervisorLauncher {
-  private static final File NOTHING = new File("/dev/null");
   private static final long MAX_LOG_BYTES = 5L << 20;
 
   private final SupervisorOptions options;
@@ -45,7 +45,8 @@ public final class SupervisorLauncher {
     if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
       Files.delete(log);
     }
-    List<String> command = new ArrayList<>(detachedCommandPrefix());
+    List<String> command =
+        new ArrayList<>(detachedCommandPrefix(System.getProperty("os.name"), System.getenv()));
     command.add(CurrentJava.path().toString());
     command.addAll(List.of("-Xms16m", "-Xmx64m", "-Xss512k", "-XX:+UseSerialGC"));
     command.addAll(
@@ -68,19 +69,25 @@ public final class SupervisorLauncher {
     Process supervisor =
         builder
             .directory(classPath.folder().toFile())
-            .redirectInput(NOTHING)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();
+    supervisor.getOutputStream().close();
     try (BufferedReader output = supervisor.inputReader()) {
       output.readLine();
     }
     return supervisor;
   }
 
-  /** In a new session, or in a shell that ignores the terminal's signals. */
-  private static List<String> detachedCommandPrefix() {
+  /**
+   * In a new session, or in a shell that ignores the terminal's signals. On Windows, Java gives a
+   * process with redirected streams a hidden console of its own.
+   */
+  static List<String> detachedCommandPrefix(String system, Map<String, String> environment) {
+    if (SystemRequirements.isWindows(system)) {
+      return List.of();
+    }
     boolean setsid =
-        Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        Arrays.stream(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "setsid")));
     return setsid
         ? List.of("setsid")

@@ -3,10 +3,12 @@ package io.trainyard.localcluster.data;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.DosFileAttributes;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,10 @@ public final class FileTree {
   private static final class Removal extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+      if (attributes instanceof DosFileAttributes dos && dos.isReadOnly()) {
+        // Windows does not delete such files, and Java's class archives are such files.
+        Files.setAttribute(file, "dos:readonly", false, LinkOption.NOFOLLOW_LINKS);
+      }
       Files.deleteIfExists(file);
       return FileVisitResult.CONTINUE;
     }

@@ -1,10 +1,13 @@
 package io.trainyard.localcluster.doctor;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.JavaDownload;
+import io.trainyard.localcluster.install.ServiceJava;
 import io.trainyard.localcluster.launch.MathsCheckLaunchConfig;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.port.RequestedPorts;
@@ -44,14 +47,30 @@ public final class DoctorChecks {
     this.listener = listener;
   }
 
-  public List<DoctorFinding> examine() throws InterruptedException {
+  /**
+   * Returns all findings.
+   *
+   * @param network whether to try the downloads even without a proxy
+   */
+  public List<DoctorFinding> examine(boolean network) throws InterruptedException {
     report(JavaVersionCheck.ofThisProcess());
     Optional<TrainyardHome> home = home();
     if (home.isPresent()) {
       report(runCheck(HomeFolderCheck.NAME, new HomeFolderCheck(home.get())::examine));
       examine(home.get(), Installation.find());
     }
+    report(new DownloadsCheck(environment, neededJava()).examine(network));
     return findings;
+  }
+
+  private Optional<JavaDownload> neededJava() {
+    return supportsLocalCluster() && ServiceJava.ofThisMachine().find().isEmpty()
+        ? Optional.of(JavaDownload.ofThisMachine(environment))
+        : Optional.empty();
+  }
+
+  private static boolean supportsLocalCluster() {
+    return SystemRequirements.supportsLocalCluster(System.getProperty("os.name"));
   }
 
   /** Empty if the Trainyard folder is not usable; the other checks need it. */
@@ -67,7 +86,10 @@ public final class DoctorChecks {
   private void examine(TrainyardHome home, Installation installation) throws InterruptedException {
     // This check must run before other processes start. A child process inherits the file that is
     // open for unpacking, and the system does not run a file that is open for writing.
-    DoctorFinding redis = new RedisCheck(home, installation, variable("PATH")).examine();
+    DoctorFinding redis =
+        supportsLocalCluster()
+            ? new RedisCheck(home, installation, variable("PATH")).examine()
+            : DoctorFinding.ok(RedisCheck.NAME, "Only a local cluster needs Redis");
     ExecutorService trials = Executors.newFixedThreadPool(2);
     try {
       Future<DoctorFinding> maths =

@@ -15,13 +15,11 @@ final class JavaVersionCheck {
   private JavaVersionCheck() {}
 
   static DoctorFinding ofThisProcess() {
-    ServiceJava services = ServiceJava.ofThisMachine();
     return judge(
         Runtime.version(),
         System.getProperty("java.vendor", ""),
         CurrentJava.path(),
-        services.find(),
-        services.advice());
+        ServiceJava.ofThisMachine().find());
   }
 
   /**
@@ -29,21 +27,17 @@ final class JavaVersionCheck {
    *
    * @param program the java executable of this process
    * @param services the Java for the services; empty if there is none
-   * @param advice what to do then
    */
   static DoctorFinding judge(
-      Runtime.Version version,
-      String vendor,
-      Path program,
-      Optional<JavaInstallation> services,
-      String advice) {
+      Runtime.Version version, String vendor, Path program, Optional<JavaInstallation> services) {
     String java = "Java " + number(version) + (vendor.isBlank() ? "" : " from " + vendor);
     if (!Files.isExecutable(program)) {
       return DoctorFinding.fails(
           NAME, java + " has no executable file " + program + " to start the services", REMEDY);
     }
     if (services.isEmpty()) {
-      return DoctorFinding.fails(NAME, java + ". " + advice, REMEDY);
+      return DoctorFinding.ok(
+          NAME, java + ", " + program + "; a local cluster downloads Java 17 for Cassandra");
     }
     Path other = services.get().executable();
     return DoctorFinding.ok(

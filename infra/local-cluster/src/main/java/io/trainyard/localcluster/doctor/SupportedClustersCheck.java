@@ -66,7 +66,7 @@ final class SupportedClustersCheck {
         dockerStatus == DockerStatus.STOPPED || dockerStatus == DockerStatus.FORBIDDEN;
     return DoctorFinding.warning(
         NAME,
-        "The local cluster cannot run on Windows; use the cluster in containers or another computer"
+        "The local cluster cannot run on Windows; use WSL 2, containers, or `trainyard join`"
             + (fixable ? "; " + dockerStatus.found() : ""),
         fixable ? dockerStatus.remedy(system) : "trainyard up --compose");
   }

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.install;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.install.Installation.Program;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     if (found.isPresent()) {
       return with("-XX:SharedArchiveFile=" + found.get());
     }
-    if (!writes) {
+    if (!writes || !kind.java().canWriteClassArchives()) {
       return List.of();
     }
     removeOutdated(kind);
@@ -143,7 +144,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
   private static void remove(Path folder, JvmKind kind) throws IOException {
     try (DirectoryStream<Path> older = Files.newDirectoryStream(folder, kind.prefix() + "*.jsa")) {
       for (Path file : older) {
-        Files.delete(file);
+        FileTree.delete(file);
       }
     }
   }

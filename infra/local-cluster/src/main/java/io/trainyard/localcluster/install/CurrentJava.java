@@ -8,7 +8,10 @@ public final class CurrentJava {
   private CurrentJava() {}
 
   public static Path path() {
-    Path bin = Path.of(System.getProperty("java.home"), "bin");
+    return in(Path.of(System.getProperty("java.home"), "bin"));
+  }
+
+  static Path in(Path bin) {
     Path windows = bin.resolve("java.exe");
     return Files.exists(windows) ? windows : bin.resolve("java");
   }

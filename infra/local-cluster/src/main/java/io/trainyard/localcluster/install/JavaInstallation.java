@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An installed Java: its {@code java} executable and its version, such as {@code 17.0.12+7}. */
 public record JavaInstallation(Path executable, String version) {
@@ -21,7 +22,7 @@ public record JavaInstallation(Path executable, String version) {
 
   /** The Java in a folder such as {@code JAVA_HOME}; empty if there is none. */
   static Optional<JavaInstallation> in(Path home) {
-    Path executable = home.resolve("bin/java");
+    Path executable = CurrentJava.in(home.resolve("bin"));
     Path release = home.resolve("release");
     if (!Files.isExecutable(executable) || !Files.isReadable(release)) {
       return Optional.empty();
@@ -39,6 +40,12 @@ public record JavaInstallation(Path executable, String version) {
   private static Optional<String> group(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(text);
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+  }
+
+  /** Some builds lack the archive of Java's own classes, and do not start if told to add to it. */
+  public boolean canWriteClassArchives() {
+    return Stream.of("../lib/server/classes.jsa", "server/classes.jsa")
+        .anyMatch(archive -> Files.exists(executable.resolveSibling(archive)));
   }
 
   /** The first number of the version, such as 17. */

@@ -1,8 +1,10 @@
 package io.trainyard.localcluster.install;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,21 +13,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the Java for the services of the local cluster. Cassandra 5 runs on Java 17 only, so all
- * services use it. The command and the control center run on any later version, too.
+ * Finds the Java for the services of the local cluster. Cassandra 5 needs the security manager,
+ * which Java 18 turned off and Java 24 removed, so all services use Java 17. Without one, the
+ * workers of a joined computer run on a later version, as the command and the control center do.
  */
 public final class ServiceJava {
-  private static final int NEEDED = 17;
+  static final int NEEDED = 17;
+
+  /** Where {@link JavaDownload} puts a Java, in the user's folder. */
+  static final String DOWNLOADS = ".cache/trainyard/java";
 
   /** Folders in which systems and tools install one or more Javas. */
   private static final List<String> SYSTEM_FOLDERS =
       List.of("usr/lib/jvm", "usr/lib64/jvm", "usr/java", "opt/java", "opt");
 
   private static final List<String> USER_FOLDERS =
-      List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
+      List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks", DOWNLOADS);
 
   /** Where a Java for macOS is inside of its folder. */
-  private static final String MAC_HOME = "Contents/Home";
+  static final String MAC_HOME = "Contents/Home";
 
   private static final List<String> MAC_FOLDERS =
       List.of(
@@ -66,32 +72,33 @@ public final class ServiceJava {
             .findFirst();
   }
 
-  /** What to do if there is none. */
-  public String advice() {
-    return "Cassandra needs Java "
-        + NEEDED
-        + ", but only Java "
-        + own.feature()
-        + " was found; install a JDK "
-        + NEEDED
-        + " with your system's packages or from https://adoptium.net.";
-  }
-
   private Stream<Path> homes() {
-    Stream<Path> chosen = Stream.ofNullable(environment.get("JAVA_HOME")).map(Path::of);
+    Stream<Path> chosen =
+        Stream.ofNullable(environment.get("JAVA_HOME")).flatMap(ServiceJava::folderNamed);
     Stream<Path> onPath =
-        Stream.of(environment.getOrDefault("PATH", "").split(":", -1))
-            .filter(folder -> !folder.isEmpty())
-            .flatMap(folder -> homeOf(Path.of(folder, "java")).stream());
+        Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
+            .flatMap(ServiceJava::folderNamed)
+            .flatMap(folder -> homeOf(CurrentJava.in(folder)).stream());
     Stream<Path> ofSystem =
         SYSTEM_FOLDERS.stream().flatMap(folder -> foldersIn(root.resolve(folder)).stream());
     Stream<Path> ofUser =
         USER_FOLDERS.stream().flatMap(folder -> foldersIn(userHome.resolve(folder)).stream());
     Stream<Path> ofMac =
-        MAC_FOLDERS.stream()
-            .flatMap(folder -> foldersIn(root.resolve(folder)).stream())
+        Stream.concat(
+                MAC_FOLDERS.stream().map(root::resolve),
+                Stream.of(userHome.resolve(MAC_FOLDERS.get(0))))
+            .flatMap(folder -> foldersIn(folder).stream())
             .map(folder -> folder.resolve(MAC_HOME));
     return Stream.of(chosen, onPath, ofSystem, ofUser, ofMac).flatMap(homes -> homes);
+  }
+
+  /** On Windows, a variable can contain characters that no path may have. */
+  private static Stream<Path> folderNamed(String text) {
+    try {
+      return text.isEmpty() ? Stream.empty() : Stream.of(Path.of(text));
+    } catch (InvalidPathException e) {
+      return Stream.empty();
+    }
   }
 
   /** The folder of the Java to which a program on the search path belongs. */

@@ -30,6 +30,7 @@ final class NodeLaunchConfig {
           "TRAINYARD_PORTS",
           "TRAINYARD_TRACE",
           "TRAINYARD_JAVA",
+          "TRAINYARD_JAVA_MIRROR",
           "TRAINYARD_PYTHON",
           "TRAINYARD_CLUSTER",
           "TRAINYARD_COMPOSE_DIR",

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class ChildProcess implements ServiceProcess {
   private final Process process;
 
-  private ChildProcess(Process process) {
+  ChildProcess(Process process) {
     this.process = process;
   }
 
@@ -53,7 +53,12 @@ public final class ChildProcess implements ServiceProcess {
 
   @Override
   public void terminate() {
-    process.destroy();
+    if (process.supportsNormalTermination()) {
+      process.destroy();
+    } else {
+      // Windows has no SIGTERM. A child shuts down in order when its input ends.
+      closeInput(process);
+    }
   }
 
   @Override
@@ -61,9 +66,9 @@ public final class ChildProcess implements ServiceProcess {
     process.destroyForcibly();
   }
 
-  private static void closeInput(Process ended) {
+  private static void closeInput(Process child) {
     try {
-      ended.getOutputStream().close();
+      child.getOutputStream().close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

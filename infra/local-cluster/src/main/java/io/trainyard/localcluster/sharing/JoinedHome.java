@@ -50,12 +50,9 @@ public final class JoinedHome {
   public void create(JoinedCluster cluster) throws IOException {
     Path root = own.joined();
     PrivateFolder.create(root);
-    for (String shared : List.of("cache", "bin", "compose")) {
-      Path link = root.resolve(shared);
-      if (!Files.isSymbolicLink(link)) {
-        Files.createDirectories(own.folder().resolve(shared));
-        Files.createSymbolicLink(link, Path.of("..", shared));
-      }
+    // On Windows, only administrators may make links.
+    if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      linkSharedFolders(root);
     }
     LocalClusterFolder folder = folder();
     var unused = folder.prepare(DataLayoutFingerprint.of(Topology.joined(1)), Clock.systemUTC());
@@ -64,5 +61,15 @@ public final class JoinedHome {
     PrivateFile.write(folder.root().resolve("service-password"), membership.servicePassword());
     PrivateFile.write(root.resolve(own.tokenFile().getFileName()), membership.accessToken() + "\n");
     cluster.write(folder.joinedClusterFile());
+  }
+
+  private void linkSharedFolders(Path root) throws IOException {
+    for (String shared : List.of("cache", "bin", "compose")) {
+      Path link = root.resolve(shared);
+      if (!Files.isSymbolicLink(link)) {
+        Files.createDirectories(own.folder().resolve(shared));
+        Files.createSymbolicLink(link, Path.of("..", shared));
+      }
+    }
   }
 }

@@ -18,7 +18,7 @@ class CheckVerdictsTest {
   @TempDir Path folder;
 
   @Test
-  void failsForAnUnsupportedJavaAndForAMissingJavaExecutable() {
+  void namesTheJavaOfTheServicesAndFailsForAMissingJavaExecutable() {
     Path program = Path.of(System.getProperty("java.home"), "bin", "java");
 
     assertThat(java("17.0.2+8", program, program))
@@ -27,8 +27,11 @@ class CheckVerdictsTest {
         .isEqualTo("Java 25 from Someone, " + program + "; the services use /jdk-17/bin/java");
     assertThat(java("25", program, null))
         .isEqualTo(
-            DoctorFinding.fails(
-                "Java", "Java 25 from Someone. advice", "export JAVA_HOME=/path/to/jdk-17"));
+            DoctorFinding.ok(
+                "Java",
+                "Java 25 from Someone, "
+                    + program
+                    + "; a local cluster downloads Java 17 for Cassandra"));
     assertThat(java("17", folder.resolve("java"), program).verdict()).isEqualTo(Verdict.FAILS);
   }
 
@@ -37,8 +40,7 @@ class CheckVerdictsTest {
         Runtime.Version.parse(version),
         "Someone",
         program,
-        Optional.ofNullable(services).map(java -> new JavaInstallation(java, "17")),
-        "advice");
+        Optional.ofNullable(services).map(java -> new JavaInstallation(java, "17")));
   }
 
   @Test

@@ -45,6 +45,8 @@ class ServiceJavaTest {
       strings = {
         "usr/lib/jvm/java-17-openjdk-amd64",
         "opt/jdk-17.0.12",
+        "home/ada/.cache/trainyard/java/temurin-17",
+        "home/ada/Library/Java/JavaVirtualMachines/corretto-17/Contents/Home",
         "home/ada/.sdkman/candidates/java/17.0.12-tem",
         "Library/Java/JavaVirtualMachines/temurin-17.jdk/Contents/Home",
         "opt/homebrew/opt/openjdk@17/libexec/openjdk.jdk/Contents/Home"
@@ -68,14 +70,10 @@ class ServiceJavaTest {
   }
 
   @Test
-  void saysWhatToInstallIfThereIsNone() throws IOException {
+  void findsNoneAmongOtherVersionsAndInvalidFolders() throws IOException {
     install("usr/lib/jvm/a-21", "JAVA_VERSION=\"21.0.2\"\n");
     Files.createDirectories(root.resolve("usr/lib/jvm/java-17-removed"));
 
-    assertThat(found(Map.of("PATH", "", "JAVA_HOME", "/nowhere"))).isEmpty();
-    assertThat(new ServiceJava(NEWER, Map.of(), root, root).advice())
-        .isEqualTo(
-            "Cassandra needs Java 17, but only Java 25 was found; install a JDK 17 with your"
-                + " system's packages or from https://adoptium.net.");
+    assertThat(found(Map.of("PATH", "a\0b", "JAVA_HOME", "/nowhere"))).isEmpty();
   }
 }

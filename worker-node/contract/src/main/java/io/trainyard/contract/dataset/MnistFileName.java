@@ -12,6 +12,11 @@ public enum MnistFileName {
   TEST_IMAGES("t10k-images-idx3-ubyte"),
   TEST_LABELS("t10k-labels-idx1-ubyte");
 
+  /** The folders from which a master downloads the files by default, separated by commas. */
+  public static final String USUAL_MIRRORS =
+      "https://storage.googleapis.com/cvdf-datasets/mnist/,"
+          + "https://ossci-datasets.s3.amazonaws.com/mnist/";
+
   private final String plain;
 
   MnistFileName(String plain) {

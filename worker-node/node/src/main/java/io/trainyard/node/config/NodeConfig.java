@@ -3,6 +3,7 @@ package io.trainyard.node.config;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithConverter;
 import io.smallrye.config.WithDefault;
+import io.trainyard.contract.dataset.MnistFileName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -183,9 +184,7 @@ public interface NodeConfig {
   /** The download of MNIST, which a master uses if no folder contains it. */
   interface Mnist {
     /** URLs of folders that contain the four compressed files, tried in order. */
-    @WithDefault(
-        "https://storage.googleapis.com/cvdf-datasets/mnist/,"
-            + "https://ossci-datasets.s3.amazonaws.com/mnist/")
+    @WithDefault(MnistFileName.USUAL_MIRRORS)
     List<@WithConverter(Converters.FolderUrl.class) URI> mirrors();
   }
 }

@@ -1,10 +1,10 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.download.Download;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.idx.IdxFilePaths;
-import io.trainyard.node.download.Download;
-import io.trainyard.node.download.Downloader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.DirectoryStream;

@@ -1,18 +1,15 @@
 package io.trainyard.node.weights;
 
+import io.trainyard.contract.download.Download;
+import io.trainyard.contract.download.DownloadException;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.node.download.Download;
-import io.trainyard.node.download.DownloadException;
-import io.trainyard.node.download.Downloader;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** huggingface.co, or the mirror that HF_ENDPOINT names. Blocking; thread-safe. */
 public final class Hub {
-  private static final String USUAL_ENDPOINT = "https://huggingface.co";
   private static final String ADVICE =
       "check the network and HTTPS_PROXY, or take the files from a folder with `trainyard encoder"
           + " fetch --from`";
@@ -22,7 +19,7 @@ public final class Hub {
 
   public Hub(Map<String, String> environment, Downloader downloader) {
     String named = environment.getOrDefault("HF_ENDPOINT", "").strip().replaceFirst("/+$", "");
-    this.endpoint = named.isEmpty() ? USUAL_ENDPOINT : named;
+    this.endpoint = named.isEmpty() ? WeightsFile.USUAL_HUB : named;
     this.downloader = downloader;
   }
 
@@ -69,22 +66,12 @@ public final class Hub {
 
   private URI address(WeightsFile file, String revision) throws WeightsUnavailableException {
     try {
-      URI address =
-          new URI(
-              "%s/%s/resolve/%s/%s".formatted(endpoint, file.repository(), revision, file.name()));
-      if (Downloader.isWebAddress(address)) {
-        return address;
-      }
-      throw invalidEndpoint(null);
-    } catch (URISyntaxException e) {
-      throw invalidEndpoint(e);
+      return Downloader.address(file.address(endpoint, revision));
+    } catch (DownloadException e) {
+      throw new WeightsUnavailableException(
+          "HF_ENDPOINT is not an address such as " + WeightsFile.USUAL_HUB,
+          "correct it and restart the cluster",
+          e);
     }
-  }
-
-  private static WeightsUnavailableException invalidEndpoint(@Nullable Throwable cause) {
-    return new WeightsUnavailableException(
-        "HF_ENDPOINT is not an address such as " + USUAL_ENDPOINT,
-        "correct it and restart the cluster",
-        cause);
   }
 }

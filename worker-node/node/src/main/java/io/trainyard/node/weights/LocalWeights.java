@@ -3,11 +3,11 @@ package io.trainyard.node.weights;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.trainyard.contract.download.DiskErrors;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.engine.encoder.WeightsSource;
-import io.trainyard.node.download.DiskErrors;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;

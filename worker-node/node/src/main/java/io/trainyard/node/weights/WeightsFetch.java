@@ -1,11 +1,11 @@
 package io.trainyard.node.weights;
 
+import io.trainyard.contract.download.Download;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.download.Download;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.trainyard.node.weights;
 
+import io.trainyard.contract.download.DiskErrors;
+import io.trainyard.contract.download.Download;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.node.download.DiskErrors;
-import io.trainyard.node.download.Download;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

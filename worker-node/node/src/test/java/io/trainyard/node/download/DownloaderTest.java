@@ -3,6 +3,9 @@ package io.trainyard.node.download;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.download.Download;
+import io.trainyard.contract.download.DownloadException;
+import io.trainyard.contract.download.Downloader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +103,7 @@ class DownloaderTest {
 
   @Test
   void startsAgainIfTheServerIgnoresTheRange() throws Exception {
-    Files.write(download().part(), Arrays.copyOf(FILE, 1000));
+    Files.write(Download.partOf(download().target()), Arrays.copyOf(FILE, 1000));
     server.answers(
         exchange -> {
           exchange.status(200, "Content-Length: 3000");
@@ -115,7 +118,7 @@ class DownloaderTest {
   @ParameterizedTest
   @ValueSource(ints = {1000, 3000, 4000})
   void replacesWrongBytesThatAnEarlierProcessLeft(int bytes) throws Exception {
-    Files.write(download().part(), new byte[bytes]);
+    Files.write(Download.partOf(download().target()), new byte[bytes]);
     server.answers(exchange -> exchange.send(FILE));
 
     assertDownloads();
@@ -123,7 +126,7 @@ class DownloaderTest {
 
   @Test
   void followsRedirectsWithTheRange() throws Exception {
-    Files.write(download().part(), Arrays.copyOf(FILE, 1000));
+    Files.write(Download.partOf(download().target()), Arrays.copyOf(FILE, 1000));
     server.answers(
         exchange ->
             exchange.status(
@@ -201,7 +204,7 @@ class DownloaderTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void reportsAFullDisk() throws IOException {
-    Files.createSymbolicLink(download().part(), Path.of("/dev/full"));
+    Files.createSymbolicLink(Download.partOf(download().target()), Path.of("/dev/full"));
     server.answers(exchange -> exchange.send(FILE));
 
     assertFails("the disk of " + folder + " is full");

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.EncoderView.State;
 import io.trainyard.engine.encoder.WeightsSource;
-import io.trainyard.node.download.Downloader;
 import io.trainyard.node.download.ScriptedServer;
 import io.trainyard.node.master.WeightsReadiness.Answer;
 import io.trainyard.node.messaging.NamedThreads;

@@ -1,6 +1,6 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
-import io.trainyard.node.download.DownloadException.Kind;
+import io.trainyard.contract.download.DownloadException.Kind;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -10,11 +10,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -28,9 +28,11 @@ final class RangeRequests {
   private static final Pattern RANGE = Pattern.compile("bytes (\\d{1,18})-.*");
 
   private final ProxyVariables proxies;
-  private final Map<Optional<HttpProxy>, HttpClient> clients = new ConcurrentHashMap<>();
+  private final TrustedAuthorities authorities;
+  private final Map<Optional<HttpProxy>, HttpClient> clients = new HashMap<>();
 
-  RangeRequests(ProxyVariables proxies) {
+  RangeRequests(ProxyVariables proxies, TrustedAuthorities authorities) {
+    this.authorities = authorities;
     this.proxies = proxies;
   }
 
@@ -115,10 +117,7 @@ final class RangeRequests {
     proxy
         .flatMap(HttpProxy::authorization)
         .ifPresent(login -> request.header("Proxy-Authorization", login));
-    var pending =
-        clients
-            .computeIfAbsent(proxy, RangeRequests::client)
-            .sendAsync(request.build(), HttpResponse.BodyHandlers.ofPublisher());
+    var pending = client(proxy).sendAsync(request.build(), HttpResponse.BodyHandlers.ofPublisher());
     String server = proxy.map(used -> "the proxy " + used).orElse("it");
     try {
       var response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -139,7 +138,11 @@ final class RangeRequests {
   private static DownloadException unreachable(String server, ExecutionException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateException) {
-        return new DownloadException(Kind.FINAL, "Java does not trust its certificate", failure);
+        return new DownloadException(
+            Kind.FINAL,
+            "its certificate is not trusted (if this network has its own certificate authority, set"
+                + " SSL_CERT_FILE to the file with its certificate)",
+            failure);
       }
       if (String.valueOf(cause.getMessage()).contains("Tunnel failed")) {
         return new DownloadException(Kind.TEMPORARY, server + " refuses the connection", failure);
@@ -148,8 +151,20 @@ final class RangeRequests {
     return new DownloadException(Kind.TEMPORARY, server + " cannot be reached", failure);
   }
 
-  private static HttpClient client(Optional<HttpProxy> proxy) {
-    HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+  private synchronized HttpClient client(Optional<HttpProxy> proxy) throws DownloadException {
+    HttpClient client = clients.get(proxy);
+    if (client == null) {
+      client = newClient(proxy);
+      clients.put(proxy, client);
+    }
+    return client;
+  }
+
+  private HttpClient newClient(Optional<HttpProxy> proxy) throws DownloadException {
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslContext(authorities.context());
     proxy.ifPresent(
         used ->
             client.proxy(

@@ -1,4 +1,4 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

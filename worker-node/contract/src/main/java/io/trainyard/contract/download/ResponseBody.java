@@ -1,6 +1,6 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
-import io.trainyard.node.download.DownloadException.Kind;
+import io.trainyard.contract.download.DownloadException.Kind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

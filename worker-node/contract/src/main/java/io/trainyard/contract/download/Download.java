@@ -1,4 +1,4 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
 import java.io.IOException;
 import java.net.URI;

@@ -1,11 +1,9 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
-import dev.failsafe.Failsafe;
-import dev.failsafe.FailsafeException;
-import dev.failsafe.RetryPolicy;
-import io.trainyard.node.download.DownloadException.Kind;
+import io.trainyard.contract.download.DownloadException.Kind;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Downloads files, and resumes after a break. A target appears only complete and checked. Blocking;
@@ -29,10 +31,10 @@ public final class Downloader {
 
   private final RangeRequests requests;
   private final Duration stallTimeout;
-  private final RetryPolicy<Boolean> retries;
+  private final Duration firstPause;
 
   /**
-   * @param environment the variables that name proxies
+   * @param environment the variables that name proxies and certificate authorities
    */
   public Downloader(Map<String, String> environment) {
     this(environment, STALL_TIMEOUT, FIRST_PAUSE);
@@ -43,14 +45,10 @@ public final class Downloader {
    * @param firstPause between two tries that bring no new bytes; it doubles each time
    */
   public Downloader(Map<String, String> environment, Duration stallTimeout, Duration firstPause) {
-    this.requests = new RangeRequests(new ProxyVariables(environment));
+    this.requests =
+        new RangeRequests(new ProxyVariables(environment), new TrustedAuthorities(environment));
     this.stallTimeout = stallTimeout;
-    this.retries =
-        RetryPolicy.<Boolean>builder()
-            .handleIf(e -> e instanceof DownloadException known && known.kind() == Kind.TEMPORARY)
-            .withMaxRetries(RETRIES)
-            .withBackoff(firstPause, firstPause.multipliedBy(1 << RETRIES))
-            .build();
+    this.firstPause = firstPause;
   }
 
   /**
@@ -66,6 +64,18 @@ public final class Downloader {
     return String.valueOf(address.getScheme()).matches("(?i)https?")
         && address.getHost() != null
         && address.getPort() <= 65_535;
+  }
+
+  /** Parses an address that this class can request. The message does not repeat it. */
+  public static URI address(String text) throws DownloadException {
+    String invalid = "the address is not one such as https://mirror.example";
+    try {
+      return Optional.of(new URI(text))
+          .filter(Downloader::isWebAddress)
+          .orElseThrow(() -> new DownloadException(Kind.FINAL, invalid));
+    } catch (URISyntaxException e) {
+      throw new DownloadException(Kind.FINAL, invalid, e);
+    }
   }
 
   /** Throws, within a few seconds, unless the server begins to send the file. */
@@ -122,21 +132,31 @@ public final class Downloader {
       throws IOException, InterruptedException {
     boolean complete = advance(download, part, part.bytes());
     while (!complete) {
-      long reached = part.bytes();
+      complete = resume(download, part, part.bytes());
+    }
+  }
+
+  private boolean resume(Download download, PartFile part, long reached)
+      throws IOException, InterruptedException {
+    for (int retries = 0; ; retries++) {
       try {
-        complete = Failsafe.with(retries).get(() -> advance(download, part, reached));
-      } catch (FailsafeException e) {
-        if (e.getCause() instanceof DownloadException last && last.kind() == Kind.TEMPORARY) {
+        return advance(download, part, reached);
+      } catch (DownloadException e) {
+        if (e.kind() != Kind.TEMPORARY) {
+          throw e;
+        }
+        if (retries == RETRIES) {
           throw new DownloadException(
               Kind.FINAL,
-              "the download broke off after %s (%s)".formatted(size(reached), last.getMessage()),
-              last);
+              "the download broke off after %s (%s)".formatted(size(reached), e.getMessage()),
+              e);
         }
-        if (e.getCause() instanceof IOException other) {
-          throw other;
-        }
-        throw interrupted(e);
       }
+      CountDownLatch due = new CountDownLatch(1);
+      CompletableFuture.delayedExecutor(
+              firstPause.toMillis() << retries, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(due::countDown);
+      due.await();
     }
   }
 

@@ -1,4 +1,4 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public final class DownloadException extends IOException {
 
   private final Kind kind;
 
-  DownloadException(Kind kind, String message) {
+  public DownloadException(Kind kind, String message) {
     this(kind, message, null);
   }
 

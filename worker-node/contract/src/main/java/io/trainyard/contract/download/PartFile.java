@@ -1,6 +1,6 @@
-package io.trainyard.node.download;
+package io.trainyard.contract.download;
 
-import io.trainyard.node.download.DownloadException.Kind;
+import io.trainyard.contract.download.DownloadException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,0 +1,21 @@
+package io.trainyard.localcluster;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class SystemRequirementsTest {
+  @Test
+  void windowsRefusesALocalClusterAndNamesTheOtherWays() {
+    assertThatThrownBy(() -> SystemRequirements.check(Topology.standard(), "Windows 11"))
+        .isInstanceOf(LocalClusterException.class)
+        .hasMessageContainingAll("WSL 2", "trainyard up --compose", "trainyard join");
+  }
+
+  @Test
+  void windowsRunsTheWorkersOfAJoinedComputer() {
+    assertThatCode(() -> SystemRequirements.check(Topology.joined(2), "Windows 11"))
+        .doesNotThrowAnyException();
+  }
+}
