@@ -222,14 +222,6 @@
             <!-- A test JVM stops its services when it exits. On a busy machine this takes more than the default of 30 s. -->
             <forkedProcessExitTimeoutInSeconds>300</forkedProcessExitTimeoutInSeconds>
           </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -281,14 +273,79 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Modules keep what only their tests need in a profile like this, so that ./trainyard does not download it. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Maven would download Surefire only to skip it. -->
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Each JDK adds warnings. Only those of JDK 17, for which the code is written, fail the build. -->
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <properties>
+        <compiler.warnings>-Xlint:none</compiler.warnings>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For Apple silicon, DL4J's maintainer recommends a newer OpenBLAS than the one that it was built against. -->
+      <id>apple-silicon</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <javacpp.version>1.5.8</javacpp.version>
+        <openblas.version>0.3.21-1.5.8</openblas.version>
+      </properties>
+    </profile>
     <profile>
       <!-- Huge pages save page faults while the heap of a new JVM fills. -->
       <id>linux</id>
@@ -440,8 +497,8 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,18)</version>
-                      <message>Trainyard builds with JDK 17 (Cassandra 5 runs on no newer one); set JAVA_HOME to a JDK 17.</message>
+                      <version>[17,26)</version>
+                      <message>The checks of this build need a JDK 17 to 25; set JAVA_HOME to one, or skip them with -Dquick.</message>
                     </requireJavaVersion>
                     <requireMavenVersion>
                       <version>[3.8,)</version>

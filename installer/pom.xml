@@ -29,6 +29,7 @@
       The modules that the class files of all jars refer to, and those that they need at run time: elliptic curves for
       https, character sets for uploaded tables, and German formats for numbers and dates.
     -->
+    <runtime.ofSystem/>
     <runtime.modules>java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.attach,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.incubator.vector,jdk.jfr,jdk.localedata,jdk.management,jdk.unsupported,jdk.unsupported.desktop,jdk.zipfs</runtime.modules>
   </properties>
 
@@ -81,6 +82,25 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>java-of-the-package</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[17,18)</version>
+                  <message>A package contains the Java that builds it, and Cassandra needs Java 17; set JAVA_HOME to a JDK 17.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Windows and macOS accept only numbers, and on macOS the first one must not be 0. -->
         <groupId>org.codehaus.mojo</groupId>
@@ -208,7 +228,7 @@
                 <argument>--output</argument>
                 <argument>${runtime}</argument>
                 <argument>--add-modules</argument>
-                <argument>${runtime.modules}</argument>
+                <argument>${runtime.modules}${runtime.ofSystem}</argument>
                 <argument>--strip-debug</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>
@@ -309,6 +329,8 @@
       <properties>
         <image.app>${image.root}/app</image.app>
         <image.icon>${icon}.ico</image.icon>
+        <!-- Reads the certificate authorities of Windows. -->
+        <runtime.ofSystem>,jdk.crypto.mscapi</runtime.ofSystem>
       </properties>
       <build>
         <plugins>

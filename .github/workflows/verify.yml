@@ -12,6 +12,10 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -19,6 +23,6 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
       - run: ./mvnw --batch-mode --no-transfer-progress verify

@@ -47,7 +47,7 @@
             <configuration>
               <rules combine.self="override">
                 <requireJavaVersion>
-                  <version>[17,18)</version>
+                  <version>[17,26)</version>
                 </requireJavaVersion>
               </rules>
             </configuration>
