@@ -63,7 +63,7 @@ public final class ClientCommands {
         .addSubcommand(new PredictCommand(context))
         .addSubcommand(new ExportCommand(context))
         .addSubcommand(new ImportCommand(context))
-        .addSubcommand(new TokenCommand(context))
+        .addSubcommand(TokenCommand.with(context))
         .addSubcommand(new CompletionCommand(context));
     for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
       provider.commands(context).forEach(program::addSubcommand);

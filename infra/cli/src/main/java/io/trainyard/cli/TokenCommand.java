@@ -1,6 +1,10 @@
 package io.trainyard.cli;
 
+import io.trainyard.cli.token.TokenCreateCommand;
+import io.trainyard.cli.token.TokenListCommand;
+import io.trainyard.cli.token.TokenRevokeCommand;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -9,11 +13,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "token",
     mixinStandardHelpOptions = true,
-    description = "Print the access token of the REST API.",
+    description = "Print the access token of the REST API, or manage tokens that can only predict.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  trainyard token",
-      "  curl -H @\"$(trainyard token --header)\" http://127.0.0.1:5000/api/v1/runs"
+      "  curl -H @\"$(trainyard token --header)\" http://127.0.0.1:5000/api/v1/runs",
+      "  trainyard token create \"web shop\" --label production"
     })
 public final class TokenCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -26,6 +31,13 @@ public final class TokenCommand implements Callable<Integer> {
 
   public TokenCommand(CommandContext context) {
     this.context = context;
+  }
+
+  static CommandLine with(CommandContext context) {
+    return new CommandLine(new TokenCommand(context))
+        .addSubcommand(new TokenCreateCommand(context))
+        .addSubcommand(new TokenListCommand(context))
+        .addSubcommand(new TokenRevokeCommand(context));
   }
 
   @Override

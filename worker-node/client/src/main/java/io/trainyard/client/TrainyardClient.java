@@ -101,6 +101,10 @@ public final class TrainyardClient {
     return new EncodersClient(calls);
   }
 
+  public TokensClient tokens() {
+    return new TokensClient(calls);
+  }
+
   public TransfersClient transfers() {
     return new TransfersClient(calls);
   }

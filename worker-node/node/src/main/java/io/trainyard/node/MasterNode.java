@@ -116,7 +116,8 @@ final class MasterNode {
             encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),
-            stores.transfers(datasets, archiver, version));
+            stores.transfers(datasets, archiver, version),
+            stores.startTokens());
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
   }

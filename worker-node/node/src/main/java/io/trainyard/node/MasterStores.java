@@ -24,6 +24,7 @@ import io.trainyard.node.live.JournalRunStates;
 import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
+import io.trainyard.node.master.TokenService;
 import io.trainyard.node.master.predict.LoadedEncoder;
 import io.trainyard.node.master.predict.ModelPreparations;
 import io.trainyard.node.master.predict.PredictionService;
@@ -42,6 +43,7 @@ import io.trainyard.node.store.DroppedCheckpoints;
 import io.trainyard.node.store.MissingReplicaRepair;
 import io.trainyard.node.store.ReplicationReport;
 import io.trainyard.node.store.RunHistory;
+import io.trainyard.node.store.TokenTable;
 import io.trainyard.node.store.UnreferencedBlobCounter;
 import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
@@ -56,6 +58,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -167,6 +170,18 @@ final class MasterStores {
         new StoredTestData(new TestChunks(shared.cache()), shared.blobs().embeddings()),
         mathsThread,
         System::nanoTime);
+  }
+
+  /** Creates the predict tokens, and starts to follow the changes of other masters. */
+  TokenService startTokens() {
+    TokenService tokens = new TokenService(new TokenTable(shared.cassandra()), shared.clock());
+    ScheduledExecutorService thread =
+        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("tokens", task));
+    nodeResources.closeLater("tokens", thread::shutdownNow);
+    var unused =
+        thread.scheduleWithFixedDelay(
+            tokens::refresh, 0, TokenService.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    return tokens;
   }
 
   private WeightsSource weights() {

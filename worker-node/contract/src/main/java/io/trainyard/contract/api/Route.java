@@ -87,7 +87,11 @@ public enum Route {
   ENCODER_FILE("GET", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
   ENCODER_FILE_STORE("PUT", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
   EXPORT("GET", "/api/v1/export", TOKEN, MASTER),
-  IMPORT("POST", "/api/v1/import", TOKEN, MASTER);
+  IMPORT("POST", "/api/v1/import", TOKEN, MASTER),
+
+  TOKENS("GET", "/api/v1/tokens", TOKEN, MASTER),
+  TOKEN_CREATE("POST", "/api/v1/tokens", TOKEN, MASTER),
+  TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", TOKEN, MASTER);
 
   private final String method;
   private final String path;

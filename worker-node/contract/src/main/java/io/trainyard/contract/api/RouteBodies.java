@@ -47,6 +47,9 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.token.NewToken;
+import io.trainyard.contract.token.TokenList;
+import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.transfer.ImportAnswer;
 import java.util.Optional;
 
@@ -70,6 +73,7 @@ public final class RouteBodies {
       case MODEL_THRESHOLD -> Optional.of(Threshold.class);
       case MODEL_PREDICT, MODEL_SIMILAR -> Optional.of(ItemRequest.class);
       case MODEL_PREDICTIONS -> Optional.of(ItemsRequest.class);
+      case TOKEN_CREATE -> Optional.of(TokenRequest.class);
       default -> Optional.empty();
     };
   }
@@ -128,6 +132,8 @@ public final class RouteBodies {
       case ENCODER, ENCODER_FETCH, ENCODER_CANCEL, ENCODER_FILE_STORE ->
           Optional.of(EncoderView.class);
       case IMPORT -> Optional.of(ImportAnswer.class);
+      case TOKENS -> Optional.of(TokenList.class);
+      case TOKEN_CREATE -> Optional.of(NewToken.class);
       case METRICS,
           DOCS,
           OPENAPI,
@@ -141,6 +147,7 @@ public final class RouteBodies {
           MODEL_ONNX,
           MODEL_REMOVE,
           ENCODER_FILE,
+          TOKEN_REVOKE,
           EXPORT ->
           Optional.empty();
     };

@@ -16,6 +16,7 @@ public enum ErrorCode {
   UPLOAD_NOT_FOUND(404, ErrorType.USER, "There is no such upload"),
   MODEL_NOT_FOUND(404, ErrorType.USER, "There is no such model"),
   WORKER_NOT_FOUND(404, ErrorType.USER, "There is no such worker"),
+  TOKEN_NOT_FOUND(404, ErrorType.USER, "There is no such token"),
   METHOD_NOT_ALLOWED(405, ErrorType.USER, "The route does not support this method"),
   ILLEGAL_TRANSITION(409, ErrorType.USER, "The run's state does not allow this"),
   IN_USE(409, ErrorType.USER, "It is still in use"),

@@ -25,6 +25,7 @@ import io.trainyard.node.http.route.RunRoutes;
 import io.trainyard.node.http.route.SearchRoutes;
 import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.http.route.StagedUploadRoutes;
+import io.trainyard.node.http.route.TokenRoutes;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.http.security.ServerAccessToken;
 import io.trainyard.node.http.stream.SseRoutes;
@@ -79,7 +80,13 @@ record NodeRouter(
     router.route().handler(new HttpMetrics(registry)::startTiming);
     router.route().handler(NodeRouter::addCommonHeaders);
     router.route().handler(NodeRouter::rejectMalformedUri);
-    router.route().handler(new AccessFilter(config, token));
+    router
+        .route()
+        .handler(
+            new AccessFilter(
+                config,
+                token,
+                services instanceof NodeServices.MasterServices master ? master.tokens() : null));
 
     RouteHandlers handlers = new RouteHandlers(limits);
     new HealthRoutes(services.health(), services.kafka()).addTo(handlers, executors.healthChecks());
@@ -120,6 +127,7 @@ record NodeRouter(
     new RunMetricsRoute(master.runs(), executors.histories(), limits, version).addTo(handlers);
     new RunControlRoutes(master.runs()).addTo(handlers, executors.shortCalls());
     new SearchRoutes(master.searches()).addTo(handlers, executors.shortCalls());
+    new TokenRoutes(master.tokens()).addTo(handlers, executors.shortCalls());
     new DatasetRoutes(master.datasets()).addTo(handlers, executors);
     new StagedUploadRoutes(master.uploads()).addTo(handlers, executors);
     new ModelRoutes(master.models(), executors, limits, version).addTo(handlers);

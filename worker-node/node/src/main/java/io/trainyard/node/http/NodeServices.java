@@ -12,6 +12,7 @@ import io.trainyard.node.service.Models;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Searches;
+import io.trainyard.node.service.Tokens;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.node.service.WorkerStatusSource;
 import io.trainyard.node.service.Workers;
@@ -39,7 +40,8 @@ public sealed interface NodeServices {
       Encoders encoders,
       Workers workers,
       Audits audits,
-      ClusterImportExport transfers)
+      ClusterImportExport transfers,
+      Tokens tokens)
       implements NodeServices {}
 
   /** The services of a worker. It forwards all other requests to a master. */

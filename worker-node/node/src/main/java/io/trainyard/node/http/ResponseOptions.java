@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pretty whether JSON is indented
  * @param gzip whether the client can decompress gzip
+ * @param csv whether the client wants CSV, which only some routes have
  * @param knownTags entity tags of the responses that the client has; empty for requests that change
  *     something
  */
-public record ResponseOptions(boolean pretty, boolean gzip, List<String> knownTags) {
+public record ResponseOptions(boolean pretty, boolean gzip, boolean csv, List<String> knownTags) {
+  public static final String CSV_TYPE = "text/csv; charset=utf-8";
+
   private static final String ANY_TAG = "*";
   private static final String WEAK = "W/";
 
@@ -33,6 +36,8 @@ public record ResponseOptions(boolean pretty, boolean gzip, List<String> knownTa
     return new ResponseOptions(
         routing.queryParams().contains(QueryParameterCheck.PRETTY),
         acceptsGzip(request.getHeader("Accept-Encoding")),
+        list(request.getHeader("Accept")).stream()
+            .anyMatch(type -> type.toLowerCase(Locale.ROOT).startsWith("text/csv")),
         reads ? list(request.getHeader("If-None-Match")) : List.of());
   }
 

@@ -100,12 +100,12 @@ public final class RouteHandlers {
       ResponseExecutor executor,
       BlockingHandler handler) {
     Context context = routing.vertx().getOrCreateContext();
-    ResponseOptions options = ResponseOptions.of(routing);
     body.map(bytes -> RouteRequest.of(route, routing, bytes))
         .compose(
             request ->
                 executor.execute(
-                    context, () -> SerializedResponse.of(handler.handle(request), options)))
+                    context,
+                    () -> SerializedResponse.of(handler.handle(request), request.options())))
         .onSuccess(response -> response.sendTo(routing.response()))
         .onFailure(routing::fail);
   }

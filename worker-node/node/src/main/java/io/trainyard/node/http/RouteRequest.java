@@ -5,6 +5,8 @@ import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.http.security.AccessFilter;
+import io.trainyard.node.service.Predictor;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -28,7 +30,8 @@ public record RouteRequest(
     Map<String, List<String>> query,
     @Nullable String idempotencyKey,
     String mediaType,
-    byte[] bytes) {
+    byte[] bytes,
+    ResponseOptions options) {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final int MAX_KEY_LENGTH = 200;
 
@@ -37,11 +40,14 @@ public record RouteRequest(
     MultiMap query = context.queryParams();
     QueryParameterCheck.check(route, query);
     return new RouteRequest(
-        Map.copyOf(context.pathParams()),
+        AccessFilter.boundLabel(context)
+            .map(label -> Map.of("model", Predictor.LABEL_ONLY + label))
+            .orElseGet(() -> Map.copyOf(context.pathParams())),
         query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)),
         checkIdempotencyKey(context.request().getHeader(IDEMPOTENCY_KEY)),
         RequestBodyReader.mediaType(context.request()),
-        bytes);
+        bytes,
+        ResponseOptions.of(context));
   }
 
   /** A parameter of the path, decoded. */

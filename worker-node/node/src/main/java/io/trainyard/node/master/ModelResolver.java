@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.service.Predictor;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,15 @@ public record ModelResolver(RunRegistry registry) {
    * @throws TrainyardException as {@link #runWithModel}
    */
   public Run anyRun(String reference) {
+    if (reference.startsWith(Predictor.LABEL_ONLY)) {
+      String label = reference.substring(Predictor.LABEL_ONLY.length());
+      return findByLabel(label)
+          .orElseThrow(
+              () ->
+                  new TrainyardException(
+                      MODEL_NOT_FOUND,
+                      "No model has the label \"" + Words.printable(label) + "\"."));
+    }
     return findExact(reference)
         .or(() -> findByName(reference))
         .or(() -> findByPrefix(reference))
@@ -48,8 +58,12 @@ public record ModelResolver(RunRegistry registry) {
   private Optional<Run> findExact(String reference) {
     return registry
         .find(reference)
-        .or(() -> Optional.ofNullable(registry.labels().get(reference)).flatMap(registry::find))
+        .or(() -> findByLabel(reference))
         .or(() -> registry.newestFirst().filter(run -> modelId(run).equals(reference)).findFirst());
+  }
+
+  private Optional<Run> findByLabel(String label) {
+    return Optional.ofNullable(registry.labels().get(label)).flatMap(registry::find);
   }
 
   /** Runs can share a name. Those without a model count only if no other run has the name. */

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Predictor {
   /**
+   * Put before a label, so that it cannot mean a run with the same name or id. No name has this
+   * character.
+   */
+  String LABEL_ONLY = "\0";
+
+  /**
    * Classifies an item with a trained model, or with the newest checkpoint of a run that still
    * trains.
    */

@@ -80,6 +80,9 @@ final class CassandraSchema {
         "run_logs",
         "(run_id text, attempt int, sequence bigint, node_id text, at timestamp, line text,"
             + " PRIMARY KEY (run_id, attempt, sequence, node_id, at))");
+    tables.put(
+        "predict_tokens",
+        "(yard text, hash text, description text, revoked boolean, PRIMARY KEY (yard, hash))");
     return tables;
   }
 

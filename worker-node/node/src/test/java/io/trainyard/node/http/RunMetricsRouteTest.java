@@ -95,6 +95,29 @@ class RunMetricsRouteTest {
   }
 
   @Test
+  void csvHasALineForEachMetricAndItsOwnTag() throws Exception {
+    version = "1";
+    serve(
+        action -> {
+          action.accept(point(1));
+          action.accept(
+              new Metric.Epoch(
+                  "r", 1, 2, "=w", 1, 1, 1, 0.4, 0.6, null, 2, 800, Instant.EPOCH, 12.5));
+        });
+    String jsonTag = node.get(PATH).headers().firstValue("ETag").orElseThrow();
+
+    HttpResponse<String> csv =
+        node.send(node.request(PATH).header("Accept", "text/csv").header("If-None-Match", jsonTag));
+
+    assertThat(csv.headers().firstValue("Content-Type")).contains("text/csv; charset=utf-8");
+    assertThat(csv.body().lines())
+        .containsExactly(
+            "type,attempt,workerId,epoch,iteration,at,loss,accuracy,trainLoss,validationLoss,validationAccuracy,validationError,seconds,imagesPerSecond",
+            "iteration,1,worker-1,1,1,1970-01-01T00:00:00Z,0.5,,,,,,,900.0",
+            "epoch,1,'=w,1,1,1970-01-01T00:00:00Z,,,0.4,0.6,,12.5,2.0,800.0");
+  }
+
+  @Test
   void anErrorHasNoTag() throws Exception {
     version = "1";
     serve(

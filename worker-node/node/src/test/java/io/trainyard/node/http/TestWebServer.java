@@ -10,6 +10,8 @@ import io.trainyard.node.config.ConfigLoader;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
+import io.trainyard.node.master.MemoryTokenStore;
+import io.trainyard.node.master.TokenService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +40,7 @@ final class TestWebServer implements AutoCloseable {
           100);
 
   final FakeBackend fakeBackend = new FakeBackend();
+  final TokenService tokens = new TokenService(new MemoryTokenStore(), Clock.systemUTC());
   final FakeStreams streams = new FakeStreams();
   final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   final HttpClient client = HttpClient.newHttpClient();
@@ -50,6 +54,7 @@ final class TestWebServer implements AutoCloseable {
 
   TestWebServer(Path home, Role role, HttpLimits httpLimits, String... settings) {
     this.home = home;
+    tokens.refresh();
     NodeConfig config = config(home, role, settings);
     server = WebServer.start(config, "1.2.3", services(role), registry, httpLimits);
     authorization = readHeader(home);
@@ -88,7 +93,8 @@ final class TestWebServer implements AutoCloseable {
             new FakeEncoders(fakeBackend),
             new FakeClusterServices.FakeWorkers(fakeBackend),
             new FakeClusterServices.FakeAudits(fakeBackend),
-            new FakeTransfers(fakeBackend));
+            new FakeTransfers(fakeBackend),
+            tokens);
   }
 
   private static String readHeader(Path home) {

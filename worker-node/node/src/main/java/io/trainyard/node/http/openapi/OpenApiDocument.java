@@ -38,6 +38,8 @@ public final class OpenApiDocument {
           Route.RUN_CLONE,
           Route.SEARCH_SUBMIT);
   private static final Set<Route> BODY_OPTIONAL = EnumSet.of(Route.SEND_TASK, Route.RUN_CLONE);
+  private static final Set<Route> ANSWERS_CSV =
+      EnumSet.of(Route.RUNS, Route.RUN_METRICS, Route.MODEL_PREDICTIONS);
   private static final String JSON = "application/json";
   private static final String SECURITY = "token";
 
@@ -91,7 +93,9 @@ public final class OpenApiDocument {
     ObjectNode components = document.putObject("components");
     ObjectNode token = components.putObject("securitySchemes").putObject(SECURITY);
     token.put("type", "http").put("scheme", "bearer");
-    token.put("description", "The access token; `trainyard token` prints it.");
+    token.put(
+        "description",
+        "The access token; `trainyard token` prints it. The routes that predict also accept a token of `trainyard token create`.");
     schemas.ref(Problem.class);
     ObjectNode all = components.putObject("schemas");
     schemas.components().forEach(all::set);
@@ -193,6 +197,13 @@ public final class OpenApiDocument {
       media.set("schema", schemas.ref(type.get()));
     }
     Golden.answer(route).ifPresent(example -> media.set("example", example(route, example)));
+    if (ANSWERS_CSV.contains(route)) {
+      response
+          .withObjectProperty("content")
+          .putObject("text/csv")
+          .putObject("schema")
+          .put("type", "string");
+    }
     return response;
   }
 

@@ -117,6 +117,7 @@ public final class RouteDocs {
       case MODEL_ASSESSMENT -> AssessmentDocs.assessment();
       case ENCODERS, ENCODER, ENCODER_FETCH, ENCODER_CANCEL, ENCODER_FILE, ENCODER_FILE_STORE ->
           EncoderDocs.of(route);
+      case TOKENS, TOKEN_CREATE, TOKEN_REVOKE -> TokenDocs.of(route);
       case EXPORT, IMPORT -> TransferDocs.of(route);
       case KAFKA_STATUS,
           TEST_PRODUCER,
@@ -188,7 +189,8 @@ public final class RouteDocs {
                   RUNS,
                   "List runs",
                   "Lists runs. By default, the newest are first and archived runs are left out."
-                      + " `total` is the number of matching runs.")
+                      + " `total` is the number of matching runs. With `Accept: text/csv`, the"
+                      + " answer is CSV, and the header `X-Total-Count` has this number.")
               .withQuery(
                   new Parameter(
                       "state",
@@ -244,7 +246,7 @@ public final class RouteDocs {
                       + " or use `points`. To follow a run from here, open its event stream with"
                       + " `end.eventId` as the last event id; the stream may repeat the last"
                       + " metrics. The answer has an ETag from about two minutes after the end of"
-                      + " the run, when all of its metrics are stored.")
+                      + " the run, when all of its metrics are stored. With `Accept: text/csv`, it is CSV.")
               .withQuery(
                   new Parameter(
                       "points",

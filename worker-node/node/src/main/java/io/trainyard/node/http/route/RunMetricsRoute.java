@@ -21,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
-/** The route that shows the metrics of a run. The JSON is written while it is sent. */
+/** The route that shows the metrics of a run. The JSON or CSV is written while it is sent. */
 public final class RunMetricsRoute {
   private static final String POINTS = "points";
   private static final int NOT_MODIFIED = 304;
@@ -53,20 +53,25 @@ public final class RunMetricsRoute {
     HttpServerResponse response = routing.response();
     ResponseOutputStream out =
         new ResponseOutputStream(context, routing.request(), limits.bodyTimeout());
-    ResponseOptions options = ResponseOptions.of(routing);
+    ResponseOptions options = request.options();
     executor
         .execute(
             context,
             () -> {
               MetricSource metrics = metrics(request);
-              Optional<String> tag = tag(metrics);
+              Optional<String> tag = tag(metrics, options);
               if (tag.filter(options::knows).isPresent()) {
                 response.putHeader("ETag", tag.get());
                 return false;
               }
               // Not earlier: until then, a failure can still become an error response.
               out.beforeFirstByte(() -> putHeaders(response, options, tag));
-              write(metrics, options.pretty(), options.gzip() ? new GZIPOutputStream(out) : out);
+              OutputStream body = options.gzip() ? new GZIPOutputStream(out) : out;
+              if (options.csv()) {
+                MetricsCsv.write(metrics, body);
+              } else {
+                write(metrics, options.pretty(), body);
+              }
               out.flush();
               return true;
             })
@@ -75,15 +80,17 @@ public final class RunMetricsRoute {
   }
 
   /** Only the metrics of an ended run have a tag. */
-  private Optional<String> tag(MetricSource metrics) {
+  private Optional<String> tag(MetricSource metrics, ResponseOptions options) {
     return Optional.ofNullable(metrics.version())
-        .map(content -> version + " " + content)
+        .map(content -> version + (options.csv() ? " csv " : " ") + content)
         .map(text -> ResponseOptions.weakTag(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static void putHeaders(
       HttpServerResponse response, ResponseOptions options, Optional<String> tag) {
-    response.setChunked(true).putHeader("Content-Type", "application/json");
+    response
+        .setChunked(true)
+        .putHeader("Content-Type", options.csv() ? ResponseOptions.CSV_TYPE : "application/json");
     response.putHeader("Vary", "Accept-Encoding");
     if (options.gzip()) {
       response.putHeader("Content-Encoding", "gzip");

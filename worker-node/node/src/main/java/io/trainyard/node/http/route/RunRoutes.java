@@ -12,14 +12,17 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Runs;
 import java.util.List;
+import java.util.Map;
 
 /** Routes that submit, list and remove runs, and that show their logs. */
 public final class RunRoutes {
+  private static final int OK = 200;
   private static final int ACCEPTED = 202;
   private static final String ALL_TRIALS = "all";
   private static final int DEFAULT_RUNS = 50;
@@ -40,7 +43,7 @@ public final class RunRoutes {
             Route.DATASET_DEFAULTS,
             executor,
             request -> runs.defaults(request.pathParameter("dataset")))
-        .onExecutor(Route.RUNS, executor, this::list)
+        .onExecutor(Route.RUNS, executor, this::listAsAsked)
         .onExecutor(Route.RUN, executor, request -> runs.find(run(request)))
         .onExecutor(Route.RUN_REMOVE, executor, this::remove)
         .onExecutor(Route.RUN_LOGS, executor, this::logs);
@@ -51,6 +54,16 @@ public final class RunRoutes {
     TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
     SubmitAnswer accepted = runs.submit(model, settings, request.idempotencyKey());
     return RouteResponse.of(ACCEPTED, accepted).withLocation(accepted.location());
+  }
+
+  private RouteResponse listAsAsked(RouteRequest request) {
+    RunList found = list(request);
+    if (!request.options().csv()) {
+      return RouteResponse.ok(found);
+    }
+    RouteResponse.Text csv =
+        new RouteResponse.Text(ResponseOptions.CSV_TYPE, RunsCsv.of(found.runs()));
+    return new RouteResponse(OK, csv, Map.of("X-Total-Count", String.valueOf(found.total())));
   }
 
   private RunList list(RouteRequest request) {

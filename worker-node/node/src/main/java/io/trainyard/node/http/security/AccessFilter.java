@@ -2,12 +2,14 @@ package io.trainyard.node.http.security;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.node.config.NodeConfig;
+import io.trainyard.node.service.Tokens;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +27,22 @@ public final class AccessFilter implements Handler<RoutingContext> {
 
   private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
+  private static final String LABEL = "label of the token";
+
   private final HostCheck hosts;
   private final OriginCheck origins;
   private final @Nullable TokenCheck tokens;
+  private final PredictTokenCheck predictTokens;
 
   /**
    * Creates the filter of a node.
    *
    * @param token the token that clients must send; null if the node requires none
+   * @param predictTokens null on a worker
    */
-  public AccessFilter(NodeConfig config, @Nullable ServerAccessToken token) {
+  public AccessFilter(
+      NodeConfig config, @Nullable ServerAccessToken token, @Nullable Tokens predictTokens) {
+    this.predictTokens = new PredictTokenCheck(predictTokens);
     List<String> configured = config.http().allowedHosts().orElse(List.of());
     this.hosts = new HostCheck(config.http().host(), config.http().exposure(), configured);
     this.origins = new OriginCheck(hosts);
@@ -62,10 +70,27 @@ public final class AccessFilter implements Handler<RoutingContext> {
   public void handle(RoutingContext context) {
     hosts.check(context.request());
     origins.check(context.request());
-    if (tokens != null && !isOpen(context)) {
-      tokens.check(context.request());
+    if (!isOpen(context)) {
+      checkToken(context);
     }
     context.next();
+  }
+
+  /** A master that requires no token still checks predict tokens, since workers rely on that. */
+  private void checkToken(RoutingContext context) {
+    if (tokens != null && tokens.accepts(context.request())) {
+      return;
+    }
+    if (PredictTokenCheck.appliesTo(context.request())) {
+      predictTokens.check(context).ifPresent(label -> context.put(LABEL, label));
+    } else if (tokens != null) {
+      throw tokens.refusal(context.request());
+    }
+  }
+
+  /** The model label to which the token of a request is bound. */
+  public static Optional<String> boundLabel(RoutingContext context) {
+    return Optional.ofNullable(context.get(LABEL));
   }
 
   private static boolean isOpen(RoutingContext context) {

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Checks the access token. The error message contains a curl command that works. */
 final class TokenCheck {
+  static final String CHALLENGE = "Bearer realm=\"trainyard\"";
+
   private static final String SAFE_PATH = "/[A-Za-z0-9/_.-]*";
 
   private final ServerAccessToken token;
@@ -17,13 +19,15 @@ final class TokenCheck {
     this.headerFile = headerFile;
   }
 
-  void check(HttpServerRequest request) {
+  boolean accepts(HttpServerRequest request) {
     List<String> given = request.headers().getAll("Authorization");
-    if (given.size() != 1 || !token.matches(given.get(0))) {
-      request.response().putHeader("WWW-Authenticate", "Bearer realm=\"trainyard\"");
-      throw new TrainyardException(
-          ErrorCode.UNAUTHORIZED, "Send the access token: " + curlCommand(request));
-    }
+    return given.size() == 1 && token.matches(given.get(0));
+  }
+
+  TrainyardException refusal(HttpServerRequest request) {
+    request.response().putHeader("WWW-Authenticate", CHALLENGE);
+    return new TrainyardException(
+        ErrorCode.UNAUTHORIZED, "Send the access token: " + curlCommand(request));
   }
 
   /** People paste this into a shell, so it must contain no text that the client controls. */

@@ -25,6 +25,7 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Item;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -118,6 +119,18 @@ class PredictionServiceTest {
     assertThat(List.of(first.loaded(), again.loaded())).isEqualTo(List.of(false, true));
     assertThat(again.classes()).isEqualTo(first.classes());
     assertThat(read).containsExactly("model-1");
+  }
+
+  @Test
+  void aLabelOnlyReferenceNeverMeansARun() throws IOException {
+    finished("production", 1);
+    finished("run-b", 2);
+    String reference = Predictor.LABEL_ONLY + "production";
+    assertRefused(reference, BLANK, ErrorCode.MODEL_NOT_FOUND, "No model has the label");
+
+    scenario.then(new ModelLabelled("run-b", "production"));
+
+    assertThat(predictionService.predict(reference, BLANK).runId()).isEqualTo("run-b");
   }
 
   @Test

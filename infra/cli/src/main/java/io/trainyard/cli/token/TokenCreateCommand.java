@@ -1,0 +1,79 @@
+package io.trainyard.cli.token;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TerminalOutput;
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.token.NewToken;
+import io.trainyard.contract.token.TokenRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard token create}: prints only the secret on standard output, for scripts. */
+@Command(
+    name = "create",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Create a token that can only predict, and print it.",
+      "The cluster stores only its hash, so it cannot be printed again."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard token create \"web shop\" --label production")
+public final class TokenCreateCommand extends ClusterCommand {
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "NAME", description = "Who or what uses the token.")
+  private String name;
+
+  @Option(
+      names = "--label",
+      paramLabel = "LABEL",
+      description =
+          "Allow only the model that has this label at the time of a request (default: all models).")
+  private @Nullable String label;
+
+  public TokenCreateCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    TokenRequest request = request();
+    TrainyardClient client = context.client();
+    boolean labelFree =
+        label != null
+            && client.models().list().models().stream()
+                .noneMatch(model -> model.labels().contains(label));
+    NewToken created = client.tokens().create(request);
+    TerminalOutput terminal = context.terminal();
+    terminal.printResult(json, created, List.of(created.secret()));
+    if (!json) {
+      terminal.notice(
+          "Copy the token now; it cannot be shown again. Send it as `Authorization: Bearer TOKEN` to");
+      terminal.notice(
+          "  "
+              + client.master().resolve(Route.MODEL_PREDICT.with(label == null ? "MODEL" : label)));
+    }
+    if (labelFree) {
+      terminal.notice(
+          "No model has this label yet. `trainyard model label last "
+              + label
+              + "` gives it to the newest.");
+    }
+    return ExitCode.OK;
+  }
+
+  private TokenRequest request() {
+    try {
+      return new TokenRequest(name, label);
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+  }
+}

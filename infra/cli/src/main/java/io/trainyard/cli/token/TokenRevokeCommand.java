@@ -1,0 +1,34 @@
+package io.trainyard.cli.token;
+
+import io.trainyard.cli.CommandContext;
+import io.trainyard.contract.codec.Words;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard token revoke}: ends a predict token. */
+@Command(
+    name = "revoke",
+    mixinStandardHelpOptions = true,
+    description = "Revoke a token that can only predict. This cannot be undone.",
+    footerHeading = "%nExample:%n",
+    footer = "  trainyard token revoke \"web shop\"")
+public final class TokenRevokeCommand implements Callable<Integer> {
+  private final CommandContext context;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "ID|NAME", description = "As `trainyard token list` shows it.")
+  private String token;
+
+  public TokenRevokeCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    context.client().tokens().revoke(token);
+    context.terminal().printSentence("The token \"" + Words.printable(token) + "\" was revoked.");
+    return ExitCode.OK;
+  }
+}

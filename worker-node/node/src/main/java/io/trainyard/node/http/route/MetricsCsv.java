@@ -1,0 +1,64 @@
+package io.trainyard.node.http.route;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.service.MetricSource;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the metrics of a run as CSV while they are read: one line for each iteration or epoch. */
+final class MetricsCsv {
+  private static final CsvColumns<Metric> COLUMNS =
+      new CsvColumns<Metric>()
+          .add("type", metric -> metric instanceof Metric.Epoch ? "epoch" : "iteration")
+          .add("attempt", Metric::attempt)
+          .add("workerId", Metric::workerId)
+          .add("epoch", Metric::epoch)
+          .add("iteration", Metric::iteration)
+          .add("at", Metric::at)
+          .add("loss", MetricsCsv::iteration, Metric.Iteration::loss)
+          .add("accuracy", MetricsCsv::iteration, Metric.Iteration::accuracy)
+          .add("trainLoss", MetricsCsv::epoch, Metric.Epoch::trainLoss)
+          .add("validationLoss", MetricsCsv::epoch, Metric.Epoch::validationLoss)
+          .add("validationAccuracy", MetricsCsv::epoch, Metric.Epoch::validationAccuracy)
+          .add("validationError", MetricsCsv::epoch, Metric.Epoch::validationError)
+          .add("seconds", MetricsCsv::epoch, Metric.Epoch::seconds)
+          .add("imagesPerSecond", MetricsCsv::speed);
+
+  private MetricsCsv() {}
+
+  /** Closes the stream, unless a failure leaves the answer incomplete. */
+  static void write(MetricSource metrics, OutputStream out) throws IOException {
+    Writer csv = new OutputStreamWriter(out, UTF_8);
+    csv.write(COLUMNS.header());
+    metrics.forEach(metric -> write(metric, csv));
+    csv.close();
+  }
+
+  private static void write(Metric metric, Writer csv) {
+    try {
+      csv.write(COLUMNS.line(metric));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Metric.@Nullable Iteration iteration(Metric metric) {
+    return metric instanceof Metric.Iteration iteration ? iteration : null;
+  }
+
+  private static Metric.@Nullable Epoch epoch(Metric metric) {
+    return metric instanceof Metric.Epoch epoch ? epoch : null;
+  }
+
+  private static double speed(Metric metric) {
+    return metric instanceof Metric.Epoch epoch
+        ? epoch.imagesPerSecond()
+        : ((Metric.Iteration) metric).imagesPerSecond();
+  }
+}

@@ -1,0 +1,73 @@
+package io.trainyard.node.http.route;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.Trial;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes runs as CSV: one line each, with the result and all hyperparameters. */
+final class RunsCsv {
+  private static final CsvColumns<RunView> COLUMNS = columns();
+
+  private RunsCsv() {}
+
+  static String of(List<RunView> runs) {
+    return runs.stream().map(COLUMNS::line).collect(Collectors.joining("", COLUMNS.header(), ""));
+  }
+
+  private static CsvColumns<RunView> columns() {
+    CsvColumns<RunView> columns =
+        new CsvColumns<RunView>()
+            .add("runId", RunView::runId)
+            .add("name", RunView::name)
+            .add("state", RunView::state)
+            .add("model", RunView::model)
+            .add("dataset", RunView::dataset)
+            .add("datasetId", RunView::datasetId)
+            .add("tags", RunView::tags)
+            .add("notes", RunView::notes)
+            .add("archived", RunView::archived)
+            .add("searchId", RunView::trial, Trial::searchId)
+            .add("trial", RunView::trial, Trial::number)
+            .add("submittedAt", RunView::submittedAt)
+            .add("startedAt", RunView::startedAt)
+            .add("endedAt", RunView::endedAt);
+    addResult(columns);
+    HyperparameterCatalog.all()
+        .forEach(setting -> columns.add(setting.key(), run -> value(setting, run)));
+    return columns;
+  }
+
+  private static void addResult(CsvColumns<RunView> columns) {
+    columns
+        .add("metric", run -> run.scoreMetric().word())
+        .add("validationScore", RunsCsv::validationScore, Score::value)
+        .add("testScore", RunView::testScore, Score::value)
+        .add("estimate", RunsCsv::estimate, Estimate::value)
+        .add("low", RunsCsv::estimate, Estimate::low)
+        .add("high", RunsCsv::estimate, Estimate::high)
+        .add("baseline", RunsCsv::estimate, Estimate::baseline)
+        .add("modelId", RunView::result, RunResult::modelId)
+        .add("trainedEpochs", RunView::result, RunResult::epochs);
+  }
+
+  private static @Nullable Score validationScore(RunView run) {
+    return run.result() == null ? null : run.result().validationScore();
+  }
+
+  private static @Nullable Estimate estimate(RunView run) {
+    return run.result() == null ? null : run.result().estimate();
+  }
+
+  private static @Nullable Object value(HyperparameterDefinition<?> setting, RunView run) {
+    return setting.defaultOf(run.model()).isEmpty()
+        ? null
+        : run.hyperparameters().get(setting, run.model());
+  }
+}

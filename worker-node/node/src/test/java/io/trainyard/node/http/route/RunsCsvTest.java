@@ -1,0 +1,41 @@
+package io.trainyard.node.http.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.RunView;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RunsCsvTest {
+  @Test
+  void aRunIsALineWhoseTextsStayTexts() throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.RUN).orElseThrow());
+    json.put("name", "=1+1").put("notes", "a, \"b\"\nc").putArray("tags").add("@x").add("y");
+    RunView run = Json.read(Json.bytes(json), RunView.class);
+
+    BufferedReader csv = new BufferedReader(new StringReader(RunsCsv.of(List.of(run))));
+
+    List<String> header = Csv.read(csv).orElseThrow();
+    List<String> cells = Csv.read(csv).orElseThrow();
+    assertThat(cells).hasSameSizeAs(header);
+    assertThat(
+            Stream.of("runId", "name", "notes", "tags", "epochs")
+                .map(name -> cells.get(header.indexOf(name))))
+        .containsExactly(
+            run.runId(),
+            "'=1+1",
+            "a, \"b\"\nc",
+            "'@x,y",
+            Integer.toString(run.hyperparameters().epochs()));
+    assertThat(Csv.read(csv)).isEmpty();
+  }
+}
