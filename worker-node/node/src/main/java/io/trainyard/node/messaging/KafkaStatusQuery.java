@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -36,11 +38,6 @@ import org.slf4j.LoggerFactory;
 final class KafkaStatusQuery {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaStatusQuery.class);
 
-  private static final Health.State DOWN = Health.State.DOWN;
-  private static final String NO_QUORUM =
-      "too few brokers are up for a majority: nothing can be written, and the list of brokers"
-          + " may be outdated";
-
   /** A problem with which runs continue, in words and as a code. */
   private record Fault(String words, CodedReason coded) {
     static Fault of(String words, ReasonCode code, Object... values) {
@@ -49,12 +46,15 @@ final class KafkaStatusQuery {
   }
 
   private final Admin admin;
+  private final int knownBrokers;
   private final long deadline;
 
   /**
+   * @param knownBrokers how many the cluster has at least; Kafka does not list stopped ones
    * @param deadline by {@link System#nanoTime}
    */
-  KafkaStatusQuery(Admin admin, long deadline) {
+  KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
+    this.knownBrokers = knownBrokers;
     this.admin = admin;
     this.deadline = deadline;
   }
@@ -63,11 +63,17 @@ final class KafkaStatusQuery {
     DescribeClusterResult cluster = admin.describeCluster();
     Map<String, KafkaFuture<TopicDescription>> described =
         admin.describeTopics(Topics.names()).topicNameValues();
-    KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum().quorumInfo();
     List<KafkaStatus.Broker> brokers = brokers(await(cluster.nodes()));
-    OptionalInt controller = controller(quorum);
+    // Before the question to the quorum, which blocks the connection to a broker while it waits.
+    List<KafkaFuture<?>> greetings = brokers.stream().<KafkaFuture<?>>map(this::greet).toList();
+    OptionalInt controller = controller(millisLeft() / 2);
     if (controller.isEmpty()) {
-      return new KafkaStatus(DOWN, brokers, null, List.of(), 0, null, NO_QUORUM);
+      // The first question may have gone to a broker that has just stopped.
+      controller = controller(millisLeft());
+    }
+    if (controller.isEmpty()) {
+      long answered = greetings.stream().filter(KafkaStatusQuery::hasSucceeded).count();
+      return withoutController(brokers, (int) answered, knownBrokers);
     }
     List<Fault> faults = new ArrayList<>();
     List<KafkaStatus.Topic> topics = topics(described, faults);
@@ -94,13 +100,48 @@ final class KafkaStatusQuery {
             faults.stream().map(Fault::coded).toList());
   }
 
+  /** A controller that is late or being elected does not show that brokers are missing. */
+  static KafkaStatus withoutController(List<KafkaStatus.Broker> listed, int answered, int known) {
+    int all = Math.max(known, listed.size());
+    boolean majority = 2 * answered > all;
+    String count = answered + " of " + all + " brokers answered in time";
+    String why =
+        majority
+            ? count + ", but their controller did not: writes may be late"
+            : "only "
+                + count
+                + ": without a majority nothing can be written, and the list of"
+                + " brokers may be outdated";
+    Health.State state = majority ? Health.State.DEGRADED : Health.State.DOWN;
+    return new KafkaStatus(state, listed, null, List.of(), 0, null, why);
+  }
+
+  /** A request that the broker answers by itself. */
+  private KafkaFuture<?> greet(KafkaStatus.Broker broker) {
+    return admin
+        .describeFeatures(new DescribeFeaturesOptions().nodeId(broker.id()).timeoutMs(millisLeft()))
+        .featureMetadata();
+  }
+
+  private static boolean hasSucceeded(KafkaFuture<?> answer) {
+    return answer.isDone() && !answer.isCompletedExceptionally();
+  }
+
+  private int millisLeft() {
+    return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+  }
+
   /**
    * Returns the controller. The metadata quorum knows it; {@code describeCluster} returns any
    * broker, and a broker that is cut off returns outdated data.
    */
-  private OptionalInt controller(KafkaFuture<QuorumInfo> quorum) throws InterruptedException {
+  private OptionalInt controller(int millis) throws InterruptedException {
+    KafkaFuture<QuorumInfo> quorum =
+        admin
+            .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(millis))
+            .quorumInfo();
     try {
-      int leader = await(quorum).leaderId();
+      int leader = quorum.get(millis, TimeUnit.MILLISECONDS).leaderId();
       return leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     } catch (ExecutionException | TimeoutException e) {
       LOG.debug("No quorum answers", e);

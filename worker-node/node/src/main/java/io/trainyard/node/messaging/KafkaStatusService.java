@@ -63,7 +63,9 @@ public final class KafkaStatusService implements KafkaDiagnostics, AutoCloseable
 
   @Override
   public KafkaStatus status() {
-    KafkaStatusQuery inquiry = new KafkaStatusQuery(admin, System.nanoTime() + TIMEOUT.toNanos());
+    int brokers = clients.bootstrap().split(",", -1).length;
+    KafkaStatusQuery inquiry =
+        new KafkaStatusQuery(admin, brokers, System.nanoTime() + TIMEOUT.toNanos());
     try {
       return inquiry.run();
     } catch (ExecutionException | TimeoutException e) {
