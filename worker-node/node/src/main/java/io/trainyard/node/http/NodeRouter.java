@@ -33,6 +33,7 @@ import io.trainyard.node.http.upload.FileUploadRoutes;
 import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.http.upload.UploadTempFolder;
 import io.trainyard.node.report.Reports;
+import io.trainyard.node.service.EventStreams;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -93,7 +94,7 @@ record NodeRouter(
     new MetricsRoutes(registry, executors.healthChecks()).addTo(handlers);
     new DocsRoutes(OpenApiDocument.yaml(servedRoutes, version)).addTo(handlers, router);
     new SseRoutes(
-            services.streams(),
+            streams(services),
             executors.healthChecks(),
             limits,
             config.http().maxStreams(),
@@ -110,6 +111,17 @@ record NodeRouter(
     }
     servedRoutes.routes().forEach(route -> node.bindRoute(route, handlers));
     return node;
+  }
+
+  /** A worker knows runs by id only, and forwards other requests for a stream to the master. */
+  private static EventStreams streams(NodeServices services) {
+    if (services instanceof NodeServices.MasterServices master) {
+      return (run, lastEventId, subscriber) ->
+          master
+              .streams()
+              .subscribe(run == null ? null : master.runs().idOf(run), lastEventId, subscriber);
+    }
+    return services.streams();
   }
 
   private static void addMasterRoutes(

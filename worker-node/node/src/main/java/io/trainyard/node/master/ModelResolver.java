@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Finds a run by its id or name, a label, its model's id, or a unique prefix of an id. Pure. */
 public record ModelResolver(RunRegistry registry) {
   /** Shorter prefixes would soon be ambiguous. */
-  private static final int MIN_PREFIX_LENGTH = 4;
+  static final int MIN_PREFIX_LENGTH = 4;
 
   /**
    * Finds a run with a trained model.

@@ -115,6 +115,11 @@ public final class RunService implements Runs {
   }
 
   @Override
+  public String idOf(String reference) {
+    return new RunResolver(journal.registry()).find(reference).map(Run::id).orElse(reference);
+  }
+
+  @Override
   public RunView find(String runId) {
     RunRegistry registry = journal.registry();
     Run run = requireRun(registry, runId);

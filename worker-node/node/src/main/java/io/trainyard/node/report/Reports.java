@@ -27,8 +27,8 @@ public record Reports(
     Runs runs, Datasets datasets, Models models, Assessments assessments, String version) {
 
   /** The HTML of the report. It leaves out what was removed with the model or the dataset. */
-  public String of(String runId) throws IOException {
-    RunView run = runs.find(runId);
+  public String of(String reference) throws IOException {
+    RunView run = runs.find(runs.idOf(reference));
     RunResult result = run.result();
     if (result == null) {
       throw new TrainyardException(

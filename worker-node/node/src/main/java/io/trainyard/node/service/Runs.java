@@ -35,6 +35,12 @@ public interface Runs {
 
   RunList list(RunQuery query);
 
+  /**
+   * The id of the run that has this id or name, or whose id begins like this; 400 if several have.
+   * Returns the reference itself if none has, which the other methods then refuse.
+   */
+  String idOf(String reference);
+
   /** The run with this id. */
   RunView find(String runId);
 

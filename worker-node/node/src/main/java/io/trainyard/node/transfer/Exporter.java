@@ -20,6 +20,7 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.master.RunResolver;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -123,8 +124,9 @@ public final class Exporter {
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {
     Map<String, Run> runs = new LinkedHashMap<>();
-    for (String id : request.runs()) {
-      Run run = registry.find(id).orElseThrow(() -> unknown(id));
+    for (String reference : request.runs()) {
+      Run run = new RunResolver(registry).find(reference).orElseThrow(() -> unknown(reference));
+      String id = run.id();
       if (!run.hasEnded()) {
         throw new TrainyardException(
                 Problem.of(

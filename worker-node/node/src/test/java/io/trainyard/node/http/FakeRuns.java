@@ -60,6 +60,11 @@ record FakeRuns(FakeBackend backend) implements Runs {
   }
 
   @Override
+  public String idOf(String reference) {
+    return reference;
+  }
+
+  @Override
   public RunView find(String runId) {
     return backend.answer("run " + runId, Route.RUN, RunView.class);
   }

@@ -77,6 +77,8 @@ public final class OpenApiDocument {
             + " they train. Errors are RFC 9457 problems with a stable `code`. Add `?pretty` to any"
             + " route that answers with JSON to get indented JSON. HEAD works on each route with"
             + " GET.");
+    // Relative, so that it is right at any port and behind any proxy.
+    document.putArray("servers").addObject().put("url", "/").put("description", "This node");
     ObjectNode paths = document.putObject("paths");
     for (Route route : servedRoutes.routes()) {
       ObjectNode path =

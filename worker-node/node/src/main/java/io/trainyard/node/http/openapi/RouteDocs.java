@@ -173,7 +173,7 @@ public final class RouteDocs {
         .withQuery(
             textParameter(
                 "run",
-                "The id of a run; without it, the stream contains all events of the cluster from"
+                "The id or name of a run; without it, the stream contains all events of the cluster from"
                     + " now on."),
             textParameter(
                 "lastEventId",

@@ -35,7 +35,8 @@ final class TransferDocs {
                 + " incomplete file lacks its index, `trainyard.json`, and is rejected by the"
                 + " import.")
         .withQuery(
-            new Parameter("run", "The id of a run; may be repeated.", Parameter.STRING_LIST),
+            new Parameter(
+                "run", "The id or name of a run; may be repeated.", Parameter.STRING_LIST),
             new Parameter(
                 "model",
                 "A run's id, a label, a model's id, or a unique prefix of an id; the run that"

@@ -70,7 +70,7 @@ public final class RunControlRoutes {
     return accepted(run).withLocation(Route.RUN.with(run.runId()));
   }
 
-  private static String run(RouteRequest request) {
-    return request.pathParameter("run");
+  private String run(RouteRequest request) {
+    return runs.idOf(request.pathParameter("run"));
   }
 }

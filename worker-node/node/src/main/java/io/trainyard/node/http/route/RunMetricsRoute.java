@@ -99,7 +99,7 @@ public final class RunMetricsRoute {
   }
 
   private MetricSource metrics(RouteRequest request) {
-    String run = request.pathParameter("run");
+    String run = runs.idOf(request.pathParameter("run"));
     return request.queryParameter(POINTS).isEmpty()
         ? runs.metrics(run)
         : runs.metrics(

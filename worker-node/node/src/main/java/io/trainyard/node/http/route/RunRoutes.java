@@ -106,7 +106,7 @@ public final class RunRoutes {
         run(request), request.intParameter("limit", DEFAULT_LOG_LINES, 1, MAX_LOG_LINES));
   }
 
-  private static String run(RouteRequest request) {
-    return request.pathParameter("run");
+  private String run(RouteRequest request) {
+    return runs.idOf(request.pathParameter("run"));
   }
 }
