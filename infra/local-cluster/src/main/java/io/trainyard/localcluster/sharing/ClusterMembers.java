@@ -59,16 +59,7 @@ final class ClusterMembers {
    * @throws GatewayRefusal if there is no such invitation, or the name is taken
    */
   synchronized String join(String invitation, String name) throws IOException {
-    String hash = Secrets.hash(invitation);
-    Invitation found =
-        content.invitations().stream()
-            .filter(one -> one.secretHash().equals(hash) && one.until().isAfter(clock.instant()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new GatewayRefusal(
-                        "The token is wrong, used or more than 24 hours old; type `trainyard up"
-                            + " --share` on the other computer to get a new one."));
+    Invitation found = valid(invitation);
     if (content.computers().stream().anyMatch(computer -> computer.name().equals(name))) {
       throw new GatewayRefusal(
           "A computer named "
@@ -82,6 +73,23 @@ final class ClusterMembers {
     computers.add(new Computer(name, Secrets.hash(secret), clock.instant()));
     save(new Content(invitations, computers));
     return secret;
+  }
+
+  /** Throws a {@link GatewayRefusal} if there is no such invitation. */
+  synchronized void checkInvitation(String invitation) {
+    var unused = valid(invitation);
+  }
+
+  private Invitation valid(String invitation) {
+    String hash = Secrets.hash(invitation);
+    return content.invitations().stream()
+        .filter(one -> one.secretHash().equals(hash) && one.until().isAfter(clock.instant()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new GatewayRefusal(
+                    "The token is wrong, used or more than 24 hours old; type `trainyard up"
+                        + " --share` on the other computer to get a new one."));
   }
 
   /** The name of the computer with this secret. */

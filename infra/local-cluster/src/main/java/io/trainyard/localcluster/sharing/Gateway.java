@@ -176,6 +176,8 @@ final class Gateway implements AutoCloseable {
   }
 
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
+    // First, because no other remedy helps with a wrong token, and strangers learn nothing.
+    members.checkInvitation(request.secret());
     checkVersion(request);
     String name = request.name();
     if (name == null || !ComputerName.isValid(name)) {

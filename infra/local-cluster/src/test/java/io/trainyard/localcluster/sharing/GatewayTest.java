@@ -224,4 +224,13 @@ class GatewayTest {
       await().untilAsserted(() -> assertThat(isOver(socket)).isTrue());
     }
   }
+
+  @Test
+  void aWrongTokenIsNamedBeforeAnyOtherProblem() {
+    for (String name :
+        new String[] {"No Name!", ComputerName.ofThisComputer(System.getenv()), "laptop"}) {
+      assertThatThrownBy(() -> client().join("guess", name))
+          .hasMessageStartingWith("The token is wrong");
+    }
+  }
 }
