@@ -92,6 +92,7 @@ public final class Main implements Callable<Integer> {
     root.addSubcommand(new JoinCommand(console));
     root.addSubcommand(new LeaveCommand(console));
     root.addSubcommand(new UnshareCommand(console));
+    root.addSubcommand(new RotateCommand(console, cluster));
     root.addSubcommand(new DoctorCommand(console, cluster));
     root.addSubcommand(new RehearseStartupCommand(console));
     root.setOut(console.writer()).setErr(console.errorWriter());

@@ -32,7 +32,8 @@ final class RunningClusterPrinter {
     Thread hook = new Thread(this::printBackgroundHint, "background-hint");
     Runtime.getRuntime().addShutdownHook(hook);
     console.print(
-        "Watching the services. Ctrl+C ends this display; `trainyard down` stops the cluster.");
+        "Watching the services. Ctrl+C ends this display; `trainyard down` stops the cluster. In"
+            + " a script, use `trainyard up --detach`, which returns here.");
     Optional<ProcessHandle> supervisor = supervisorClient.process();
     StatusWatch watch = supervisorClient.watch();
     Optional<LocalClusterStatus> now = watch.next(UPDATE_TIMEOUT);

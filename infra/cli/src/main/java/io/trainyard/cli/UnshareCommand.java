@@ -1,15 +1,12 @@
 package io.trainyard.cli;
 
-import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.LocalSecrets;
 import io.trainyard.localcluster.control.SupervisorClient;
-import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 
 /** {@code trainyard unshare}: disconnects all other computers from the local cluster. */
 @Command(
@@ -17,28 +14,34 @@ import picocli.CommandLine.ExitCode;
     description = {
       "Disconnect all other computers from the local cluster.",
       "Their runs continue on the workers of this computer. Join commands printed by `trainyard up --share` that"
-          + " nobody has used become invalid."
+          + " nobody has used become invalid.",
+      "They know the access token and the password, so the command replaces both, as `trainyard rotate` does."
     },
     mixinStandardHelpOptions = true)
 public final class UnshareCommand implements Callable<Integer> {
   private final Console console;
+
+  @Option(
+      names = "--keep-secrets",
+      description = "Keep the token and the password, and do not restart the cluster.")
+  private boolean keepSecrets;
 
   public UnshareCommand(Console console) {
     this.console = console;
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
+    LocalSecrets secrets = new LocalSecrets(console.home());
+    boolean wasShared = secrets.areShared();
     SupervisorClient supervisorClient = new SupervisorClient(console.home());
     if (supervisorClient.process().isPresent()) {
       supervisorClient.stopSharing();
-    } else {
-      for (Topology topology : List.of(Topology.standard(), Topology.full())) {
-        Path folder = console.home().localClusterFolder(topology.name());
-        Files.deleteIfExists(new LocalClusterFolder(folder).sharedClusterFile());
-      }
     }
+    secrets.endSharing();
     console.print("No other computer can use the cluster any more.");
-    return ExitCode.OK;
+    return wasShared && !keepSecrets
+        ? new RotateCommand(console, ChosenCluster.localCluster(console)).call()
+        : ExitCode.OK;
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.localcluster.certificate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.install.JavaInstallation;
@@ -25,13 +26,19 @@ import java.util.List;
  * @param trustStore the certificate alone
  */
 public record ClusterCertificate(Path keyStore, Path trustStore) {
+  private static final String FOLDER = "certificate";
   private static final String ALIAS = "trainyard";
   private static final String TYPE = "PKCS12";
   private static final String DAYS = "36500";
 
   /** The certificate of a local cluster. */
   public static ClusterCertificate of(LocalClusterFolder folder) throws IOException {
-    return in(folder.root().resolve("certificate"), folder.passwordFile());
+    return in(folder.root().resolve(FOLDER), folder.passwordFile());
+  }
+
+  /** The next use makes another one. */
+  public static void delete(LocalClusterFolder folder) throws IOException {
+    FileTree.delete(folder.root().resolve(FOLDER));
   }
 
   /**

@@ -71,6 +71,12 @@ public record LocalClusterFolder(Path root) {
     return root.resolve(PASSWORD_FILE);
   }
 
+  /** The next use makes another one. */
+  public void deletePassword() throws IOException {
+    Files.deleteIfExists(kafkaClientFile());
+    Files.deleteIfExists(root.resolve(PASSWORD_FILE));
+  }
+
   /** Exists while the cluster is shared: the invitations, and the computers that have joined. */
   public Path sharedClusterFile() {
     return root.resolve("shared.json");
@@ -88,6 +94,11 @@ public record LocalClusterFolder(Path root) {
   /** The settings with which Kafka's own tools and other clients log in. */
   public Path kafkaClientFile() {
     return root.resolve("kafka-client.properties");
+  }
+
+  /** Exists if the owner has added users of Redis, for tools that need other commands. */
+  public Path redisUsersFile() {
+    return root.resolve("redis-users.conf");
   }
 
   private String readOrCreate(String name) throws IOException {

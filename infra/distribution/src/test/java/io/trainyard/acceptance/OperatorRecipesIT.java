@@ -1,0 +1,119 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.localcluster.ServiceKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Does what docs/operations.md tells an operator to do, with its own words. */
+@OwnCluster
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OperatorRecipesIT {
+  private static final Path PAGE = Path.of("../../docs/operations.md");
+  private static final Map<String, String> PORTS = Map.of("TRAINYARD_PORTS", "any");
+  private static final String DATASET = "synthetic-digits";
+
+  private final TestCluster cluster = TestCluster.start(PORTS, "--workers", "1");
+
+  @BeforeAll
+  void storeData() {
+    cluster.storeSyntheticDigits();
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void theRestoreBringsBackWhatTheBackupSaved(@TempDir Path folder) throws IOException {
+    List<String> recipes =
+        Pattern.compile("```\n(trainyard down\n.*?)```", Pattern.DOTALL)
+            .matcher(Files.readString(PAGE))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+    assertThat(recipes).hasSize(2);
+
+    run(recipes.get(0), folder);
+    assertThat(cluster.trainyard("dataset", "rm", DATASET).exitCode()).isZero();
+    assertThat(cluster.trainyard("dataset", "list").out()).doesNotContain(DATASET);
+    run(recipes.get(1), folder);
+
+    assertThat(cluster.trainyard("dataset", "list").out()).contains(DATASET);
+  }
+
+  @Test
+  void theUpgradeOfAnArchiveReturnsAndKeepsTheData(@TempDir Path folder) throws IOException {
+    String row =
+        Files.readAllLines(PAGE).stream()
+            .filter(line -> line.startsWith("| archive |"))
+            .findFirst()
+            .orElseThrow();
+    List<String> commands =
+        Pattern.compile("`(.*?)`").matcher(row).results().map(found -> found.group(1)).toList();
+
+    run(String.join("\n", commands), folder);
+
+    assertThat(cluster.trainyard("dataset", "list").out()).contains(DATASET);
+  }
+
+  @Test
+  void unshareReplacesTheSecretsAndKeepsDataWorkersAndPorts() {
+    assertThat(cluster.trainyard("up", "--share", "--detach").exitCode()).isZero();
+    String token = cluster.trainyard("token").out().strip();
+    String password = cluster.login().password();
+    List<String> master = cluster.services(ServiceKind.MASTER);
+    List<String> workers = cluster.services(ServiceKind.WORKER);
+
+    ShellCommand.Result unshare = cluster.trainyard("unshare");
+
+    assertThat(unshare.exitCode()).as(unshare.out() + unshare.err()).isZero();
+    assertThat(cluster.services(ServiceKind.MASTER)).isEqualTo(master);
+    assertThat(cluster.services(ServiceKind.WORKER)).isEqualTo(workers);
+    assertThat(cluster.services(ServiceKind.GATEWAY)).isEmpty();
+    assertThat(cluster.login().password()).isNotEqualTo(password);
+    assertThat(
+            cluster
+                .send(cluster.request("/api/v1/runs").setHeader("Authorization", "Bearer " + token))
+                .statusCode())
+        .isEqualTo(401);
+    assertThat(cluster.get("/api/v1/datasets").body()).contains(DATASET);
+    assertThat(cluster.getJson("/health").path("status").asText()).isEqualTo("UP");
+  }
+
+  /** Runs a recipe in which the default home folder stands for that of the test's cluster. */
+  private void run(String recipe, Path folder) {
+    Path home = cluster.home();
+    String script =
+        recipe
+            .replace("~/.trainyard-before", folder.resolve("before").toString())
+            .replace("~", home.resolve("..").normalize().toString())
+            .replace(".trainyard", home.getFileName().toString());
+    Map<String, String> environment =
+        Map.of(
+            "TRAINYARD_HOME",
+            home.toString(),
+            "TRAINYARD_PORTS",
+            "any",
+            "PATH",
+            Path.of("target/trainyard/bin").toAbsolutePath() + ":" + System.getenv("PATH"));
+
+    ShellCommand.Result result =
+        ShellCommand.run(folder, environment, List.of("sh", "-ec", script));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.localcluster;
+
+import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The secrets of the default and the full local cluster, which have the same access token. */
+public record LocalSecrets(TrainyardHome home) {
+  /** Whether other computers may have got them since the sharing began. */
+  public boolean areShared() {
+    return folders().stream().anyMatch(folder -> Files.exists(folder.sharedClusterFile()));
+  }
+
+  /** Forgets the invitations and the computers that have joined. */
+  public void endSharing() throws IOException {
+    for (LocalClusterFolder folder : folders()) {
+      Files.deleteIfExists(folder.sharedClusterFile());
+    }
+  }
+
+  /**
+   * Replaces the token. The next start creates passwords and certificates, because it finds none.
+   *
+   * @throws LocalClusterException if a local cluster runs
+   */
+  public void replace() throws IOException {
+    HomeLock lock = HomeLock.acquire(home.clusterLock());
+    try (lock) {
+      endSharing();
+      for (LocalClusterFolder folder : folders()) {
+        // First, because only the old password opens it.
+        ClusterCertificate.delete(folder);
+        folder.deletePassword();
+      }
+      Files.deleteIfExists(home.tokenFile());
+      var unused = home.token();
+    }
+  }
+
+  private List<LocalClusterFolder> folders() {
+    return Stream.of(Topology.standard(), Topology.full())
+        .map(topology -> new LocalClusterFolder(home.localClusterFolder(topology.name())))
+        .toList();
+  }
+}
