@@ -1,5 +1,5 @@
 # The whole cluster with its monitoring: run `docker-compose up --build` here or in the project's root folder. Works
-# with Compose 1.29 and 2. All ports are published on 127.0.0.1 only, and a variable changes each of them. See
+# with Compose 1.29 and later. All ports are published on 127.0.0.1 only, and a variable changes each of them. See
 # docs/compose.md.
 #
 # Other users of the host can reach what is on the network `default`, so only services that ask for a login are there:
@@ -14,8 +14,9 @@ x-service: &service
 
 x-node: &node
   <<: *service
-  # The service first-start builds this image for all nodes.
+  # The service first-start builds this image for all nodes. In a public registry, the name could be anybody's.
   image: trainyard/node:dev
+  pull_policy: never
   stop_grace_period: 40s
   # Without it, Docker asks the DNS servers of the host for the name of a stopped service, and the node would send the
   # password to the address in their answer.
@@ -166,6 +167,7 @@ services:
   # Builds the image of all nodes and creates secrets/ at the first start. Then it exits.
   first-start:
     image: trainyard/node:dev
+    pull_policy: build
     build:
       context: ../..
       dockerfile: infra/compose/node/Dockerfile
@@ -335,15 +337,15 @@ services:
 
   kafdrop:
     <<: *service
-    image: obsidiandynamics/kafdrop:4.1.0
+    image: obsidiandynamics/kafdrop:4.2.0
     mem_limit: 384m
     labels: {trainyard.address: "127.0.0.1:${KAFDROP_PORT:-9000}"}
     environment:
       KAFKA_BROKERCONNECT: kafka-1:19092,kafka-2:19092,kafka-3:19092
       SERVER_PORT: 9000
       JVM_OPTS: -Xms32M -Xmx128M
-      # Read-only, because the nodes manage the topics.
-      CMD_ARGS: --topic.deleteEnabled=false --topic.createEnabled=false
+      # Read-only, because the nodes manage the topics and trust the journal. Before 4.2.0, it always sends messages.
+      CMD_ARGS: --topic.deleteEnabled=false --topic.createEnabled=false --message.sendEnabled=false
     healthcheck:
       test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/9000"]
       interval: 10s
@@ -388,7 +390,8 @@ services:
     depends_on:
       redis: {condition: service_healthy}
 
-  # Reads the host's data on containers. All its mounts are read-only.
+  # Reads the host's data on containers. All its mounts are read-only. It finds Docker's folder below /rootfs; a mount of
+  # /var/lib/docker would fail where Docker has another one, as that of snap does.
   cadvisor:
     <<: *service
     image: ghcr.io/google/cadvisor:v0.60.5
@@ -403,7 +406,6 @@ services:
       - /:/rootfs:ro
       - /var/run:/var/run:ro
       - /sys:/sys:ro
-      - /var/lib/docker/:/var/lib/docker:ro
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/healthz"]
       interval: 10s
@@ -452,7 +454,8 @@ services:
       GF_SMTP_HOST: ${GF_SMTP_HOST:-localhost:25}
       GF_SMTP_USER: ${GF_SMTP_USER:-}
       GF_SMTP_PASSWORD: ${GF_SMTP_PASSWORD:-}
-      GF_SMTP_FROM_ADDRESS: ${GF_SMTP_FROM_ADDRESS:-trainyard@localhost}
+      # Grafana does not start unless the domain has a dot, even without a mail server.
+      GF_SMTP_FROM_ADDRESS: ${GF_SMTP_FROM_ADDRESS:-trainyard@trainyard.invalid}
     volumes:
       - ../monitoring/grafana/provisioning:/etc/grafana/provisioning:ro
       - ../monitoring/grafana/dashboards:/etc/trainyard/dashboards:ro

@@ -63,7 +63,8 @@ public final class ComposeControl {
                 Installation.find().jars(Program.CLI) + File.separator + "*",
                 "io.trainyard.cli.Main",
                 "up",
-                "--compose")
+                "--compose",
+                "--only-warn")
             .redirectErrorStream(true)
             .start();
     up.getOutputStream().close();

@@ -74,6 +74,12 @@ public final class UpCommand implements Callable<Integer> {
   @Option(names = "--services-only", hidden = true, description = "Start no master and no workers.")
   private boolean servicesOnly;
 
+  @Option(
+      names = "--only-warn",
+      hidden = true,
+      description = "Succeed if the containers can train.")
+  private boolean onlyWarn;
+
   @Option(names = "--compose", description = "The same as `trainyard --cluster compose up`.")
   private boolean compose;
 
@@ -91,7 +97,11 @@ public final class UpCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     if (compose || cluster.isCompose()) {
       rejectLocalClusterOptions();
-      new ComposeCluster(console).up(workers);
+      Optional<String> problem = new ComposeCluster(console).up(workers);
+      if (problem.isPresent() && !onlyWarn) {
+        throw new LocalClusterException(problem.get());
+      }
+      problem.ifPresent(console::print);
       return 0;
     }
     TrainyardHome home = console.home();

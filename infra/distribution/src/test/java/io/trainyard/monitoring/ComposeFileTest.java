@@ -60,6 +60,31 @@ class ComposeFileTest {
   }
 
   @Test
+  void noServicePullsTheImageOfTheNodes() {
+    JsonNode file = InfraFiles.compose();
+    assertThat(file.at("/x-node/pull_policy").asText()).isEqualTo("never");
+    assertThat(file.at("/services/first-start/pull_policy").asText()).isEqualTo("build");
+    assertThat(
+            IMAGE
+                .matcher(compose)
+                .results()
+                .filter(found -> found.group(1).startsWith("trainyard/")))
+        .hasSize(2);
+  }
+
+  @Test
+  void grafanaAcceptsTheSenderAndKafdropCannotWrite() {
+    JsonNode services = InfraFiles.compose().path("services");
+
+    assertThat(services.at("/grafana/environment/GF_SMTP_FROM_ADDRESS").asText())
+        .matches(".*:-\\w+@(\\w+\\.)+[a-z]+}");
+    assertThat(services.at("/kafdrop/image").asText()).doesNotMatch(".*:(3|4\\.[01])\\..*");
+    assertThat(services.at("/kafdrop/environment/CMD_ARGS").asText())
+        .contains("--message.sendEnabled=false");
+    assertThat(services.at("/cadvisor/volumes").toString()).doesNotContain("/var/lib/docker");
+  }
+
+  @Test
   void theDockerfileOfTheNodesUsesTheSameCassandra() {
     assertThat(InfraFiles.text(InfraFiles.COMPOSE.resolve("node/Dockerfile")))
         .contains(

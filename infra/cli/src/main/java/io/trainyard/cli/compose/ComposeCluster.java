@@ -40,12 +40,14 @@ public final class ComposeCluster {
   }
 
   /**
-   * Builds missing images and starts the cluster; returns when the workers answer.
+   * Builds missing images and starts the cluster; returns when the workers answer and no service is
+   * starting.
    *
    * @param workers total number; null for the workers that docker-compose.yml names
+   * @return what to do about services that do not work, although the cluster can train
    * @throws LocalClusterException if it could not be started; Docker Compose has printed the reason
    */
-  public void up(@Nullable Integer workers) throws IOException, InterruptedException {
+  public Optional<String> up(@Nullable Integer workers) throws IOException, InterruptedException {
     if (workers != null && workers < NAMED_WORKERS) {
       throw new UsageException("The cluster in containers needs at least two workers.");
     }
@@ -57,14 +59,24 @@ public final class ComposeCluster {
     if (workers != null) {
       arguments.addAll(List.of("--scale", "worker=" + (workers - NAMED_WORKERS)));
     }
-    tool().run(arguments.toArray(String[]::new));
-    awaitWorkers();
-    print(containers());
+    ComposeTool tool = tool();
+    try {
+      tool.run(arguments.toArray(String[]::new));
+      awaitWorkers();
+    } catch (LocalClusterException e) {
+      print(tool.containers());
+      throw e;
+    }
+    console.print("Waiting for the other services ...");
+    List<ComposeContainer> started =
+        ServiceStartWait.of(tool::containers, POLL_INTERVAL, START_TIMEOUT);
+    print(started);
     console.print("Authorization header for curl -H @FILE: " + folder().headerFile());
     console.print("Grafana user: admin, password file: " + folder().grafanaPasswordFile());
     console.print(
         "User of all other services: trainyard, password file: " + folder().servicePasswordFile());
     console.print("Train a model with `trainyard --cluster compose train cnn`.");
+    return ServiceStartWait.problem(started);
   }
 
   /**

@@ -21,7 +21,7 @@ public final class ComposeClusterAccess implements ClusterAccess {
     try {
       ComposeCluster cluster = new ComposeCluster(progress);
       if (!cluster.isUp()) {
-        cluster.up(null);
+        cluster.up(null).ifPresent(progress::print);
       }
       return client();
     } catch (IOException e) {
