@@ -11,6 +11,24 @@ spec:
   superuserSecretName: trainyard-login
   # Only the operator and other Cassandra nodes reach the management API: see the NetworkPolicy below.
   managementApiAuth: {insecure: {}}
+  # The operator's own settings do not meet the pod security level "restricted". It fills in the rest of each container.
+  podTemplateSpec:
+    spec:
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 999
+        runAsGroup: 999
+        fsGroup: 999
+        seccompProfile: {type: RuntimeDefault}
+      initContainers:
+        - name: server-config-init-base
+          securityContext: &restricted
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+        - {name: server-config-init, securityContext: *restricted}
+      containers:
+        - {name: cassandra, securityContext: *restricted}
+        - {name: server-system-logger, securityContext: *restricted}
   storageConfig:
     cassandraDataVolumeClaimSpec:
       accessModes: [ReadWriteOnce]

@@ -16,6 +16,12 @@ spec:
     limits: {memory: 1Gi}
   jvmOptions: {-Xms: 512m, -Xmx: 512m}
   template:
+    kafkaContainer:
+      securityContext:
+        runAsNonRoot: true
+        allowPrivilegeEscalation: false
+        capabilities: {drop: [ALL]}
+        seccompProfile: {type: RuntimeDefault}
     pod:
       # Two of three brokers must be up, so each runs on its own host if there are enough of them.
       topologySpreadConstraints:
@@ -56,6 +62,13 @@ spec:
       log.cleaner.dedupe.buffer.size: 8388608
   entityOperator:
     userOperator: {}
+    template:
+      userOperatorContainer:
+        securityContext:
+          runAsNonRoot: true
+          allowPrivilegeEscalation: false
+          capabilities: {drop: [ALL]}
+          seccompProfile: {type: RuntimeDefault}
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
