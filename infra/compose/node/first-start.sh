@@ -58,10 +58,10 @@ give $proxy /services/proxy-users <<<"trainyard:{PLAIN}$password"
 give $kafka /services/kafka-jaas.conf <<<"KafkaServer { $login user_trainyard=\"$password\"; };"
 give $cassandra /services/cassandra-password </secrets/service-password
 install -m 0444 /opt/trainyard/lib/cassandra-*.jar /services/cassandra-login.jar
-# The forbidden commands would let a client load code into Redis or write files.
+# Only the commands that the nodes and the exporter send, as in a local cluster.
 give $redis /services/redis-users.acl <<EOT
 user default off
-user trainyard on >$password ~* +@all -@admin +config|get
+user trainyard on >$password ~* -@all +hello +auth +ping +get +set +exists +unlink +expire +pexpire +rpush +lpop +blpop +info +config|get +client|setname
 EOT
 # Some versions of the exporter look for the address with the user, others without.
 give $redis /services/redis-exporter.json <<EOT

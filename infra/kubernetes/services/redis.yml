@@ -21,6 +21,7 @@ spec:
         - name: redis
           image: redis:8.8-alpine
           # Redis reads its settings from standard input, because others can see a password on a command line.
+          # It accepts only the commands that Trainyard sends, as in a local cluster.
           command: [sh, -c]
           args:
             - |
@@ -28,7 +29,7 @@ spec:
               save ""
               maxmemory 512mb
               maxmemory-policy allkeys-lru
-              requirepass $(cat /run/login/password)
+              user default on >$(cat /run/login/password) ~* -@all +hello +auth +ping +get +set +exists +unlink +expire +pexpire +rpush +lpop +blpop +info +config|get +client|setname
               END
           ports: [{name: redis, containerPort: 6379}]
           # The answer that a password is missing also shows that Redis works.

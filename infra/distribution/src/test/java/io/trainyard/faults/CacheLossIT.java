@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +40,7 @@ class CacheLossIT extends FaultTest {
     checkSlowdown(measurement, "killed", before, nextEpochs(run));
     await().atMost(FaultTestCluster.TIMEOUT).until(() -> redisIs(Health.State.UP));
     before = FaultMeasurement.median(nextEpochs(run));
-    flush();
+    flush(run);
     checkSlowdown(measurement, "flushed", before, nextEpochs(run));
     before = FaultMeasurement.median(nextEpochs(run));
     long moment = FaultMeasurement.now();
@@ -73,14 +75,20 @@ class CacheLossIT extends FaultTest {
     assertThat(ratio).as("epochs while Redis is %s", what).isLessThanOrEqualTo(MAX_SLOWDOWN);
   }
 
-  private void flush() {
+  private void flush(String run) {
+    String dataset = Objects.requireNonNull(cluster.client().runs().find(run).datasetId());
+    String keys =
+        cluster.client().datasets().chunks(dataset).chunks().stream()
+            .map(chunk -> " trainyard:chunk:" + chunk.id())
+            .collect(Collectors.joining());
     try (Socket socket =
         new Socket(InetAddress.getLoopbackAddress(), cluster.processes().port("redis"))) {
       ServiceLogin login = cluster.cluster().login();
-      String commands = "AUTH " + login.user() + " " + login.password() + "\r\nFLUSHALL\r\n";
+      String commands =
+          "AUTH " + login.user() + " " + login.password() + "\r\nUNLINK" + keys + "\r\n";
       socket.getOutputStream().write(commands.getBytes(StandardCharsets.US_ASCII));
-      byte[] answers = socket.getInputStream().readNBytes(10);
-      assertThat(new String(answers, StandardCharsets.US_ASCII)).isEqualTo("+OK\r\n+OK\r\n");
+      byte[] answers = socket.getInputStream().readNBytes(7);
+      assertThat(new String(answers, StandardCharsets.US_ASCII)).matches("\\+OK\r\n:[1-9]");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,7 +4,6 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
-import java.nio.file.Path;
 import java.util.Locale;
 
 /** Checks that Redis starts: the installed one, or else the one that Trainyard contains. */
@@ -19,8 +18,8 @@ final class RedisCheck {
 
   DoctorFinding examine() {
     try {
-      Path found = binary.find();
-      return DoctorFinding.ok(NAME, found + " starts");
+      RedisBinary.Found found = binary.find();
+      return DoctorFinding.ok(NAME, found.program() + " starts, version " + found.version());
     } catch (LocalClusterException e) {
       return missing(String.valueOf(e.getMessage()), System.getProperty("os.name"));
     }

@@ -26,7 +26,7 @@ public sealed interface Installation {
   /** The folder with the jars of a program and its dependencies. */
   Path jars(Program program);
 
-  /** The folder with the jar that contains Redis binaries. */
+  /** The folder with the programs of Redis in {@code bin}, and their libraries in {@code lib}. */
   Path redisFolder();
 
   /** The programs that run in separate JVMs. */

@@ -5,6 +5,7 @@ import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.install.RedisBinary;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +21,13 @@ final class RedisLaunchConfig {
   private final String searchPath;
 
   /**
-   * The users of Redis. The forbidden commands would let a client load code into Redis or write
-   * files.
+   * Only what nodes, the readiness check and exporters send. Above all no scripts: most holes of
+   * Redis were in Lua. Containers and Kubernetes have the same list, and Redis 6 must know each
+   * name.
    */
-  private static final String USERS =
-      """
-      user default off
-      user %s on >%s ~* +@all -@admin +config|get
-      """;
+  private static final String COMMANDS =
+      "-@all +hello +auth +ping +get +set +exists +unlink +expire +pexpire +rpush +lpop +blpop"
+          + " +info +config|get +client|setname";
 
   RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
     this.config = config;
@@ -40,6 +40,7 @@ final class RedisLaunchConfig {
     command.add(
         new RedisBinary(searchPath, config.installation(), config.home().folder().resolve("bin"))
             .find()
+            .program()
             .toString());
     command.add(usersFile(redis).toString());
     command.addAll(List.of("--port", Integer.toString(config.endpoints().port(redis))));
@@ -54,7 +55,12 @@ final class RedisLaunchConfig {
   private Path usersFile(Service redis) throws IOException {
     ServiceLogin login = config.folder().login();
     Path file = config.folder().config(redis, "users.conf");
-    PrivateFile.write(file, USERS.formatted(login.user(), login.password()));
+    Path more = config.folder().redisUsersFile();
+    PrivateFile.write(
+        file,
+        "user default off\nuser %s on >%s ~* %s\n"
+                .formatted(login.user(), login.password(), COMMANDS)
+            + (Files.exists(more) ? Files.readString(more) : ""));
     return file;
   }
 }

@@ -56,7 +56,7 @@ class RedisLaunchConfigIT {
         new LocalClusterConfig(
             home, clusterFolder, Topology.standard(), endpoints, Installation.find());
     List<String> command = new RedisLaunchConfig(config, "").command(REDIS);
-    assertThat(command).anyMatch(word -> word.startsWith(folder.resolve("bin") + "/redis-server-"));
+    assertThat(command).anyMatch(word -> word.startsWith(folder.resolve("bin") + "/redis/bin/"));
     Path log = Files.createDirectories(clusterFolder.logs()).resolve("redis.log");
     redis =
         ChildProcess.start(
@@ -86,13 +86,33 @@ class RedisLaunchConfigIT {
   }
 
   @Test
-  void refusesCommandsThatLoadCodeOrWriteFiles() throws IOException {
+  void refusesCommandsThatTrainyardDoesNotSend() throws IOException {
     for (String command :
         new String[] {
-          "MODULE LOAD /tmp/x.so", "CONFIG SET dir /tmp", "SAVE", "REPLICAOF 127.0.0.1 1", "DEBUG x"
+          "MODULE LIST",
+          "CONFIG SET maxmemory 1gb",
+          "SAVE",
+          "REPLICAOF NO ONE",
+          "EVAL \"return 1\" 0",
+          "EVALSHA 0 0",
+          "SCRIPT LOAD \"return 1\"",
+          "FLUSHALL",
+          "KEYS *",
+          "RESTORE k 0 x",
+          "PFADD k x",
+          "SUBSCRIBE news"
         }) {
       assertThat(ask(command)).as(command).startsWith("-NOPERM");
     }
+  }
+
+  @Test
+  void containersAndKubernetesAllowTheSameCommands() throws IOException {
+    String users = Files.readString(folder.resolve("box-default/config/redis-users.conf"));
+    String rights = users.substring(users.indexOf(" ~* -@all "));
+
+    assertThat(Path.of("../compose/node/first-start.sh")).content().contains(rights);
+    assertThat(Path.of("../kubernetes/services/redis.yml")).content().contains(rights);
   }
 
   @Test

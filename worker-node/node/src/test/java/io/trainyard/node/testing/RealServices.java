@@ -8,6 +8,8 @@ import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.ServicesForTests;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.cache.RedisSettings;
 import io.trainyard.node.store.CassandraLogin;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,8 +36,15 @@ public final class RealServices implements AutoCloseable {
   private final ServicesForTests services;
   private final ServiceLogin login;
 
+  /** Tests empty and inspect Redis, which the user of the nodes must not. */
+  private final ServiceLogin inspector = new ServiceLogin("tests", UUID.randomUUID().toString());
+
   RealServices() throws IOException, InterruptedException {
     home = Files.createTempDirectory("trainyard-it-");
+    Path folder = Files.createDirectories(TrainyardHome.open(home).localClusterFolder("data"));
+    Files.writeString(
+        new LocalClusterFolder(folder).redisUsersFile(),
+        "user %s on >%s ~* +@all\n".formatted(inspector.user(), inspector.password()));
     services = ServicesForTests.start(home, new Topology("data", 0, 1, 0, 0));
     login = services.login();
   }
@@ -85,7 +95,7 @@ public final class RealServices implements AutoCloseable {
 
   /** Reads or changes the data in Redis directly. */
   public void inRedis(Consumer<StatefulRedisConnection<byte[], byte[]>> work) {
-    RedisClient client = RedisClient.create(redisUri());
+    RedisClient client = RedisClient.create(inspector.in(services.endpoints().redisUri()));
     try (StatefulRedisConnection<byte[], byte[]> connection =
         client.connect(ByteArrayCodec.INSTANCE)) {
       work.accept(connection);
