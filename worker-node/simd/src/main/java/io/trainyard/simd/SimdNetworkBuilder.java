@@ -11,6 +11,9 @@ public final class SimdNetworkBuilder {
   private final int inputs;
   private final List<Layer> layers = new ArrayList<>();
 
+  /** Of the sequence that the next layer receives. */
+  private int steps;
+
   /**
    * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
    */
@@ -18,6 +21,7 @@ public final class SimdNetworkBuilder {
     this.parameters = parameters;
     this.itemShape = List.copyOf(itemShape);
     this.inputs = itemShape.stream().reduce(1, Math::multiplyExact);
+    this.steps = itemShape.get(itemShape.size() - 1);
   }
 
   /** Starts the network with convolutions of 3x3 pixels, each with ReLU and 2x2 max pooling. */
@@ -31,10 +35,23 @@ public final class SimdNetworkBuilder {
    * @param lastOnly whether the output is that of the last step instead of a sequence
    */
   public void addLstm(int units, boolean lastOnly) {
-    int steps = itemShape.get(1);
+
     layers.add(
         new LstmLayer(
             nextParameters(), new LstmLayer.Shape(outputs() / steps, steps, units, lastOnly)));
+  }
+
+  /** Adds a convolution over time without padding, with ReLU. */
+  public void addTimeConvolution(int filters, int kernel, int stride) {
+    TimeConvolutionLayer.Shape shape =
+        new TimeConvolutionLayer.Shape(outputs() / steps, steps, filters, kernel, stride);
+    layers.add(new TimeConvolutionLayer(nextParameters(), shape));
+    steps = shape.outputSteps();
+  }
+
+  /** Keeps the largest value of each feature of a sequence. */
+  public void addMaximumOverTime() {
+    layers.add(new TimeMaximumLayer(outputs() / steps, steps));
   }
 
   /** Starts the network with copies of each input, side by side. */

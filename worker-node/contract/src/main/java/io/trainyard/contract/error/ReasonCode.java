@@ -135,6 +135,8 @@ public enum ReasonCode {
   CHOSE_FOR_SETTING,
   /** The dataset is a table without texts (model type). */
   CHOSE_FOR_TABLE,
+  /** The items are recordings. */
+  CHOSE_FOR_RECORDINGS,
   /** No encoder suits the items (model type). */
   CHOSE_FOR_OTHER_ITEMS,
   /**

@@ -2,6 +2,7 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
@@ -77,7 +78,9 @@ public record Hyperparameters(
    * items; for MNIST, they are those of {@link #defaultsOf(ModelType)}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return DefaultsForDatasetSize.of(model, dataset);
+    return dataset.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)
+        ? RecordingDefaults.of(model, dataset)
+        : DefaultsForDatasetSize.of(model, dataset);
   }
 
   /** The default hyperparameters of an MLP that learns from this encoder, which they name. */

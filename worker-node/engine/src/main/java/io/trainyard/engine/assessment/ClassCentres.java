@@ -1,5 +1,6 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Split;
 import java.io.IOException;
@@ -38,7 +39,8 @@ final class ClassCentres {
     int classes = training.job().layout().target().outputs();
     boolean embedded =
         training.job().layout().itemShape().rank() == 1
-            && !(training.provenance().preparation() instanceof TablePreparation);
+            && !(training.provenance().preparation() instanceof TablePreparation)
+            && !(training.provenance().preparation() instanceof SeriesPreparation);
     long work = (long) doubtful.size() * classes * scan.itemSize();
     if (!embedded
         || classes < 2

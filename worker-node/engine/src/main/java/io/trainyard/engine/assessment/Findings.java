@@ -2,6 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -124,7 +125,8 @@ final class Findings {
   }
 
   private boolean learnedPixels() {
-    return training.job().layout().itemShape().pictureChannels() > 0;
+    return !(training.provenance().preparation() instanceof SeriesPreparation)
+        && training.job().layout().itemShape().pictureChannels() > 0;
   }
 
   /** More epochs cannot help a model that has its training items right already. */

@@ -1,19 +1,29 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The frozen step between the items of a dataset and the network. Needs no native library. */
-public sealed interface Embedding permits PictureEmbedding, TextEmbedding {
+public sealed interface Embedding permits PictureEmbedding, RecordingEmbedding, TextEmbedding {
   /** The step of a run; empty if its network takes the items as they are. */
   static Optional<Embedding> of(
-      Hyperparameters settings, ItemShape item, @Nullable Preparation preparation) {
+      ModelType model,
+      Hyperparameters settings,
+      ItemShape item,
+      @Nullable Preparation preparation) {
+    if (preparation instanceof SeriesPreparation series) {
+      return model == ModelType.MLP
+          ? Optional.of(new RecordingEmbedding(series.channels().size(), series.steps()))
+          : Optional.empty();
+    }
     Optional<Encoder> encoder = Encoder.of(settings);
     if (preparation instanceof TablePreparation table && !table.texts().isEmpty()) {
       return Optional.of(new TextEmbedding(encoder, table));

@@ -11,8 +11,10 @@ import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.nio.FloatBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a graph with one input and one output on the calling thread. Not thread-safe. */
 final class EncoderSession implements AutoCloseable {
@@ -38,8 +40,18 @@ final class EncoderSession implements AutoCloseable {
    */
   static EncoderSession open(SafetensorsFile weights, String embeddings, int size)
       throws IOException {
-    weights.graph().output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
-    byte[] model = weights.graph().toModel("", Map.of()).toByteArray();
+    return open(weights.graph(), weights.folder(), embeddings, size);
+  }
+
+  /** The same for a graph that contains its weights. */
+  static EncoderSession open(OnnxGraph graph, String embeddings, int size) throws IOException {
+    return open(graph, null, embeddings, size);
+  }
+
+  private static EncoderSession open(
+      OnnxGraph graph, @Nullable Path folder, String embeddings, int size) throws IOException {
+    graph.output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
+    byte[] model = graph.toModel("", Map.of()).toByteArray();
     OrtEnvironment runtime = runtime();
     try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
       runtime.setTelemetry(false);
@@ -48,8 +60,10 @@ final class EncoderSession implements AutoCloseable {
       options.setInterOpNumThreads(1);
       // A plan of the memory would be kept for each shape of the input.
       options.setMemoryPatternOptimization(false);
-      options.addConfigEntry(
-          "session.model_external_initializers_file_folder_path", weights.folder().toString());
+      if (folder != null) {
+        options.addConfigEntry(
+            "session.model_external_initializers_file_folder_path", folder.toString());
+      }
       return new EncoderSession(runtime, runtime.createSession(model, options));
     } catch (OrtException e) {
       throw new IOException("The encoder cannot be loaded: " + e.getMessage(), e);

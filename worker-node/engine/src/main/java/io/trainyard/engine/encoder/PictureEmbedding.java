@@ -58,7 +58,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     SafetensorsFile file =
         SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
-    return new PictureEmbedder(
+    return new NumbersEmbedder(
         EncoderSession.open(file, add(file, pixels), size()), picture.size());
   }
 

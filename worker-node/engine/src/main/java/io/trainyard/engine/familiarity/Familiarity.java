@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * recognised. Immutable.
  *
  * @param columns for the columns of a table besides its texts
- * @param prototypes for pictures and texts
+ * @param prototypes for pictures, recordings and texts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes prototypes) {

@@ -10,8 +10,9 @@ import io.trainyard.engine.graph.OnnxGraph;
 @JsonSubTypes({
   @JsonSubTypes.Type(value = ItemPart.class, name = "part"),
   @JsonSubTypes.Type(value = PictureSketch.class, name = "sketch"),
+  @JsonSubTypes.Type(value = RecordingSketch.class, name = "recording"),
 })
-public sealed interface ItemView permits ItemPart, PictureSketch {
+public sealed interface ItemView permits ItemPart, PictureSketch, RecordingSketch {
 
   int size();
 

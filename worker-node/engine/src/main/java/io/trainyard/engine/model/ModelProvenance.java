@@ -188,7 +188,7 @@ public record ModelProvenance(
 
   /** The step in front of the network; empty if the network takes the items as they are. */
   public Optional<Embedding> embedding() {
-    return Embedding.of(hyperparameters, new ItemShape(itemShape), preparation);
+    return Embedding.of(model, hyperparameters, new ItemShape(itemShape), preparation);
   }
 
   /** How many numbers the optimizer keeps between two steps. */

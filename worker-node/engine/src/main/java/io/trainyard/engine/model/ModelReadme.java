@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.ItemShape;
 import java.util.List;
@@ -59,6 +60,9 @@ final class ModelReadme {
       return ReadmeText.start(provenance)
           + HEAD_ONLY.formatted(provenance.layout().itemShape().size());
     }
+    if (provenance.preparation() instanceof SeriesPreparation series) {
+      return RecordingModelReadme.of(provenance, series);
+    }
     if (provenance.preparation() instanceof TablePreparation table) {
       return TableModelReadme.of(provenance, table);
     }
@@ -101,6 +105,7 @@ final class ModelReadme {
     List<Integer> network = layout.networkShape();
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> ".reshape(1, %d)".formatted(item.size());
+      case CHANNELS_BY_STEPS -> ".reshape(1, %d, %d)".formatted(network.get(0), network.get(1));
       case CHANNELS_FIRST ->
           ".reshape(%d, %d, %d).permute(2, 0, 1).dup('c').reshape(1, %d, %d, %d)"
               .formatted(

@@ -5,7 +5,6 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.architecture.TabularArchitecture;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -104,13 +103,16 @@ public final class Network implements LearningNetwork {
 
   /** Whether {@link #fitColumns} is due before the next step. */
   public boolean needsColumnsFitted() {
-    return iteration() == 0 && layout.architecture() instanceof TabularArchitecture;
+    return iteration() == 0 && layout.architecture().hasFittedLayers();
   }
 
-  /** Fits the first layers, which never learn, to a sample of the training items. */
+  /** Fits the first layers to a sample of the training items. */
   public void fitColumns(Batch sample) {
-    if (layout.architecture() instanceof TabularArchitecture tabular) {
-      float[] first = tabular.firstParameters(sample, layout.itemShape(), layout.target());
+    if (layout.architecture().hasFittedLayers()) {
+      float[] first =
+          layout
+              .architecture()
+              .firstParameters(sample, layout.itemShape(), layout.target(), hyperparameters.seed());
       liveParameters().put(0, first, first.length);
     }
   }

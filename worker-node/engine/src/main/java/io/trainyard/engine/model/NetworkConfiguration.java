@@ -62,7 +62,7 @@ public final class NetworkConfiguration {
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> InputType.feedForward(shape.get(0));
       case CHANNELS_FIRST -> InputType.convolutional(shape.get(1), shape.get(2), shape.get(0));
-      case ROWS_AS_STEPS -> InputType.recurrent(shape.get(0), shape.get(1));
+      case ROWS_AS_STEPS, CHANNELS_BY_STEPS -> InputType.recurrent(shape.get(0), shape.get(1));
     };
   }
 }

@@ -2,11 +2,13 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.architecture.InputFormat;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
 import io.trainyard.engine.targets.Classes;
@@ -65,14 +67,18 @@ public record NetworkLayout(
               MAX_CLASSES,
               classes));
     }
-    NetworkArchitecture architecture = NetworkArchitecture.of(model, hyperparameters);
+    NetworkArchitecture architecture =
+        preparation instanceof SeriesPreparation
+            ? forRecordings(model, item, hyperparameters)
+            : NetworkArchitecture.of(model, hyperparameters);
     architecture
         .obstacle(item)
         .ifPresent(
             reason -> {
               throw new UnsupportedShapeException(model, item, reason);
             });
-    Target target = number == null ? new Classes(classes) : new Numbers(number);
+    Target target =
+        number == null ? new Classes(classes, architecture.labelSmoothing()) : new Numbers(number);
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
     if (layout.parameters() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
@@ -91,6 +97,19 @@ public record NetworkLayout(
     return layout;
   }
 
+  private static NetworkArchitecture forRecordings(
+      ModelType model, ItemShape item, Hyperparameters chosen) {
+    return NetworkArchitecture.forRecordings(model, chosen)
+        .orElseThrow(
+            () ->
+                new UnsupportedShapeException(
+                    model,
+                    item,
+                    ShapeObstacle.of(
+                        "it needs images, and these are recordings. Use an MLP or an LSTM.",
+                        ReasonCode.MODEL_NEEDS_PICTURES)));
+  }
+
   /**
    * Checks that the workers have enough memory for this network.
    *
@@ -102,7 +121,10 @@ public record NetworkLayout(
     }
     boolean filters = HyperparameterCatalog.FILTERS.defaultOf(model).isPresent();
     String layers = filters ? "fewer units or filters" : "fewer units";
-    String items = itemShape.rank() == 1 ? "" : ", or import smaller pictures (--resize)";
+    String items =
+        itemShape.rank() == 1 || architecture.inputFormat() == InputFormat.CHANNELS_BY_STEPS
+            ? ""
+            : ", or import smaller pictures (--resize)";
     throw new UnsupportedShapeException(
         model,
         itemShape,

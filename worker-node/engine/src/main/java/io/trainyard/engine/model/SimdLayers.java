@@ -12,11 +12,14 @@ import java.util.Optional;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
 import org.deeplearning4j.nn.conf.dropout.Dropout;
+import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
 import org.deeplearning4j.nn.conf.layers.DenseLayer;
+import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
 import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.deeplearning4j.nn.conf.layers.Layer;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.conf.layers.PoolingType;
 import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
 import org.deeplearning4j.nn.conf.layers.Upsampling2D;
 import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
@@ -75,6 +78,14 @@ final class SimdLayers {
     }
     if (layer instanceof LSTM lstm) {
       builder.addLstm(Math.toIntExact(lstm.getNOut()), outer instanceof LastTimeStep);
+    } else if (layer instanceof Convolution1DLayer convolution) {
+      builder.addTimeConvolution(
+          Math.toIntExact(convolution.getNOut()),
+          convolution.getKernelSize()[0],
+          convolution.getStride()[0]);
+    } else if (layer instanceof GlobalPoolingLayer pooling
+        && pooling.getPoolingType() == PoolingType.MAX) {
+      builder.addMaximumOverTime();
     } else if (layer instanceof DenseLayer dense
         && dense.getActivationFn() instanceof ActivationReLU) {
       builder.addDense(Math.toIntExact(dense.getNOut()), true);

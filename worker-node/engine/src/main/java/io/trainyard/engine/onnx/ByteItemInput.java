@@ -30,6 +30,7 @@ final class ByteItemInput {
     List<Integer> network = layout.networkShape();
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> graph.add("Flatten", List.of(items));
+      case CHANNELS_BY_STEPS -> items;
       case CHANNELS_FIRST ->
           channelsFirst(graph, items, network.get(1), network.get(2), network.get(0));
       case ROWS_AS_STEPS -> stepsFirst(graph, items, network.get(1), network.get(0));

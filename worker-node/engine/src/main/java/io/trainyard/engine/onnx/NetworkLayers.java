@@ -8,10 +8,13 @@ import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
+import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
 import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
 import org.deeplearning4j.nn.conf.layers.FeedForwardLayer;
+import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
 import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.deeplearning4j.nn.conf.layers.Layer;
+import org.deeplearning4j.nn.conf.layers.PoolingType;
 import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
 import org.deeplearning4j.nn.conf.layers.Upsampling2D;
 import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
@@ -52,6 +55,13 @@ final class NetworkLayers {
         tensor = graph.add("Flatten", List.of(tensor));
       }
       Layer layer = network.getConf(i).getLayer();
+      if (layer instanceof LSTM
+          && i > 0
+          && network.getConf(i - 1).getLayer() instanceof Convolution1DLayer) {
+        // Convolutions have the steps last, and ONNX's LSTM wants them first.
+        tensor =
+            graph.add("Transpose", List.of(tensor), OnnxAttribute.of("perm", new long[] {2, 0, 1}));
+      }
       tensor =
           layer instanceof Upsampling2D copies
                   && network.getInputPreProcess(i) instanceof FeedForwardToCnnPreProcessor columns
@@ -71,8 +81,19 @@ final class NetworkLayers {
     if (layer instanceof LSTM lstm) {
       return unitsAfterEachStep(lstm, input);
     }
+    if (layer instanceof Convolution1DLayer overTime) {
+      return activated(overTime, convolutionOverTime(overTime, input));
+    }
     if (layer instanceof ConvolutionLayer convolution) {
       return activated(convolution, convolution(convolution, input));
+    }
+    if (layer instanceof GlobalPoolingLayer pooling
+        && pooling.getPoolingType() == PoolingType.MAX) {
+      return graph.add(
+          "ReduceMax",
+          List.of(input),
+          OnnxAttribute.of("axes", new long[] {0}),
+          OnnxAttribute.of("keepdims", 0));
     }
     if (layer instanceof SubsamplingLayer pooling) {
       return graph.add(
@@ -118,10 +139,26 @@ final class NetworkLayers {
     int columns = layer.getKernelSize()[1];
     String biases = graph.floats(List.of(out), next(out));
     String weights = graph.floats(List.of(out, in, rows, columns), next(out * in * rows * columns));
+
     return graph.add(
         "Conv",
         List.of(input, weights, biases),
         OnnxAttribute.of("strides", longs(layer.getStride())));
+  }
+
+  /** Unlike those for pictures, DL4J reads these weights by place, channel and filter. */
+  private String convolutionOverTime(Convolution1DLayer layer, String input) {
+    int in = (int) layer.getNIn();
+    int out = (int) layer.getNOut();
+    int kernel = layer.getKernelSize()[0];
+    String biases = graph.floats(List.of(out), next(out));
+    String stored = graph.floats(List.of(kernel, in, out), next(kernel * in * out));
+    String weights =
+        graph.add("Transpose", List.of(stored), OnnxAttribute.of("perm", new long[] {2, 1, 0}));
+    return graph.add(
+        "Conv",
+        List.of(input, weights, biases),
+        OnnxAttribute.of("strides", new long[] {layer.getStride()[0]}));
   }
 
   /** Takes steps x items x numbers and gives items x units. */

@@ -2,10 +2,12 @@ package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.encoder.RecordingEmbedding;
 import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.familiarity.Familiarity;
@@ -105,6 +107,12 @@ final class OnnxConverter {
       OnnxGraph graph, ModelProvenance provenance, Preparation preparation, WeightsSource weights)
       throws IOException {
     Embedding step = provenance.embedding().orElse(null);
+    if (preparation instanceof SeriesPreparation series) {
+      String recordings = new RecordingInput(series).add(graph);
+      return step instanceof RecordingEmbedding convolutions
+          ? convolutions.addTo(graph, recordings)
+          : recordings;
+    }
     if (step instanceof PictureEmbedding pictures) {
       return pictures.addTo(graph, ByteItemInput.scaled(graph, pictures.picture()), weights);
     }

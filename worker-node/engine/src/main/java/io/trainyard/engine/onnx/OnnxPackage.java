@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -88,6 +89,9 @@ public final class OnnxPackage {
       return ColumnInputs.isSeparate(table)
           ? TableExamplePrograms.of(table)
           : WideTableExamplePrograms.of(table);
+    }
+    if (preparation instanceof SeriesPreparation) {
+      return RecordingExamplePrograms.PROGRAMS;
     }
     return shape.pictureChannels() > 0
         ? PictureExamplePrograms.of(shape, (PicturePreparation) preparation)

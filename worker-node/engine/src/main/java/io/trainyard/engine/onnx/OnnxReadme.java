@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.PredictedNumber;
@@ -88,7 +89,8 @@ final class OnnxReadme {
     Optional<TextInputs> texts = textInputs(provenance);
     boolean tokens = texts.flatMap(inputs -> inputs.step().encoder()).isPresent();
     boolean table = preparation instanceof TablePreparation;
-    boolean pictures = !table && shape.pictureChannels() > 0;
+    boolean pictures =
+        !table && !(preparation instanceof SeriesPreparation) && shape.pictureChannels() > 0;
     String argument = argument(provenance, preparation);
     return TEXT.formatted(
         provenance.model(),
@@ -156,6 +158,9 @@ final class OnnxReadme {
     if (preparation instanceof TablePreparation table) {
       return " TEXT".repeat(table.texts().size());
     }
+    if (preparation instanceof SeriesPreparation) {
+      return " RECORDING";
+    }
     return new ItemShape(provenance.itemShape()).pictureChannels() > 0 ? " PICTURE" : " ITEM";
   }
 
@@ -167,6 +172,9 @@ final class OnnxReadme {
 
   /** The rows of a table with the columns kind, name, type and shape. */
   static String inputRows(ModelProvenance provenance, Preparation preparation) {
+    if (preparation instanceof SeriesPreparation series) {
+      return new RecordingInput(series).tableRow();
+    }
     if (!(preparation instanceof TablePreparation table)) {
       return input(new ItemShape(provenance.itemShape()));
     }
@@ -226,6 +234,9 @@ final class OnnxReadme {
   private static String about(ItemShape shape, Preparation preparation) {
     if (preparation instanceof TablePreparation table) {
       return ColumnInputs.isSeparate(table) ? columns(table.inputs()) : manyColumns();
+    }
+    if (preparation instanceof SeriesPreparation series) {
+      return new RecordingInput(series).about();
     }
     if (shape.pictureChannels() == 0) {
       return "An item has " + shape + " numbers from 0 to 255, row by row.";

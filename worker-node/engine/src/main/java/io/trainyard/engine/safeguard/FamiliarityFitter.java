@@ -1,5 +1,6 @@
 package io.trainyard.engine.safeguard;
 
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
@@ -16,6 +17,7 @@ import io.trainyard.engine.familiarity.PictureSketch;
 import io.trainyard.engine.familiarity.PrototypeFitter;
 import io.trainyard.engine.familiarity.PrototypeFitter.Point;
 import io.trainyard.engine.familiarity.Prototypes;
+import io.trainyard.engine.familiarity.RecordingSketch;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.train.TrainingJob;
@@ -61,6 +63,9 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
     }
     if (model.preparation() instanceof TablePreparation) {
       return Optional.empty();
+    }
+    if (model.preparation() instanceof SeriesPreparation && model.embedding().isEmpty()) {
+      return Optional.of(new RecordingSketch(input.length(0), input.length(1)));
     }
     Optional<PictureSketch> sketch = PictureSketch.forShape(input);
     return sketch.isPresent() || input.size() > MAX_PLAIN_ITEM

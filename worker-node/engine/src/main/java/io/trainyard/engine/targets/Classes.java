@@ -13,8 +13,12 @@ import org.nd4j.linalg.lossfunctions.ILossFunction;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 
-/** One of several classes. The answer is a probability for each, and the loss the cross-entropy. */
-public record Classes(int count) implements Target {
+/**
+ * One of several classes. The answer is a probability for each, and the loss the cross-entropy.
+ *
+ * @param smoothing the share of a label that all classes get in training, but not in evaluations
+ */
+public record Classes(int count, float smoothing) implements Target {
   /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
   private static final double MIN_PROBABILITY = 1e-10;
 
@@ -22,6 +26,10 @@ public record Classes(int count) implements Target {
    * Smaller errors change nothing, and their products would be subnormal numbers, which are slow.
    */
   private static final float MIN_ERROR = 1e-12f;
+
+  public Classes(int count) {
+    this(count, 0);
+  }
 
   @Override
   public int outputs() {
@@ -48,9 +56,9 @@ public record Classes(int count) implements Target {
 
   @Override
   public void encode(Batch batch, float[] answers) {
-    Arrays.fill(answers, 0, batch.items() * count, 0);
+    Arrays.fill(answers, 0, batch.items() * count, smoothing / count);
     for (int item = 0; item < batch.items(); item++) {
-      answers[item * count + batch.labels()[item]] = 1;
+      answers[item * count + batch.labels()[item]] += 1 - smoothing;
     }
   }
 
@@ -76,8 +84,12 @@ public record Classes(int count) implements Target {
   @Override
   public double lossAndError(Batch batch, int item, float weight, float[] answer) {
     int actual = batch.labels()[item];
-    double loss = weight * loss(answer[actual]);
-    answer[actual] -= 1;
+    double loss = weight * (1 - smoothing) * loss(answer[actual]);
+    for (int i = 0; smoothing > 0 && i < count; i++) {
+      loss += weight * smoothing / count * loss(answer[i]);
+      answer[i] -= smoothing / count;
+    }
+    answer[actual] -= 1 - smoothing;
     for (int i = 0; i < count; i++) {
       answer[i] = Math.abs(answer[i]) < MIN_ERROR ? 0 : weight * answer[i];
     }

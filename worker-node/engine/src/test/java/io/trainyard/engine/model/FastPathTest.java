@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
@@ -16,6 +19,7 @@ import io.trainyard.simd.SimdAvailability;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Map;
 import org.bytedeco.javacpp.Pointer;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +69,37 @@ class FastPathTest {
     Network dl4j = Network.withDl4jLayers(layout, settings);
     fast.setClassWeights(new float[] {0.5f, 2, 1});
     dl4j.setClassWeights(new float[] {0.5f, 2, 1});
+    assertAlike(fast, dl4j, largest);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          LSTM | 1 | 9   | {"units":[5]}
+          LSTM | 3 | 150 | {"units":[12,9],"weightDecay":0.1}
+          LSTM | 2 | 901 | {"units":[7],"optimizer":"sgd"}
+          MLP  | 1 | 9   | {"units":[12,9],"weightDecay":0.1}
+          """)
+  void learnsRecordingsLikeDl4j(ModelType model, int channels, int steps, String options)
+      throws IOException {
+    Hyperparameters settings = settings(options);
+    SeriesPreparation series =
+        new SeriesPreparation(
+            Collections.nCopies(channels, new Feature("x", 0, 1)),
+            steps,
+            SeriesSource.of(SeriesSource.Form.TS),
+            null);
+    ItemShape input = model == ModelType.MLP ? ItemShape.of(50) : ItemShape.of(channels, steps);
+    NetworkLayout layout = NetworkLayout.of(model, input, 3, series, settings);
+    Network fast = Network.initialise(layout, settings);
+
+    assertThat(fast.parameterCount()).isEqualTo(layout.parameters());
+    assertAlike(fast, Network.withDl4jLayers(layout, settings), 20);
+  }
+
+  private static void assertAlike(Network fast, Network dl4j, int largest) {
     assertThat(fast.isFast()).isTrue();
 
     for (int items : new int[] {7, largest, 1, 12}) {

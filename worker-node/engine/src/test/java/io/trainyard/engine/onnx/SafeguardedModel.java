@@ -65,7 +65,7 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
     return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
-  private static SplitData split(ItemShape shape, List<float[]> items) {
+  static SplitData split(ItemShape shape, List<float[]> items) {
     ByteBuffer raw = ByteBuffer.allocate(items.size() * (Short.BYTES + shape.size() * Float.BYTES));
     for (int i = 0; i < items.size(); i++) {
       raw.putShort((short) (i % 2));
@@ -87,6 +87,16 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
   boolean[] assertGraphAgrees(
       @Nullable Double threshold, List<float[]> items, Map<String, OnnxTensor> inputs)
       throws Exception {
+    return assertGraphAgrees(threshold, items, inputs, 1e-4f);
+  }
+
+  /** The same for features that count steps, of which the rounding can decide a few. */
+  boolean[] assertGraphAgrees(
+      @Nullable Double threshold,
+      List<float[]> items,
+      Map<String, OnnxTensor> inputs,
+      float tolerance)
+      throws Exception {
     Preparation preparation = Objects.requireNonNull(model.provenance().preparation());
     byte[] file =
         OnnxConverter.of(
@@ -99,7 +109,7 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
       float[][] probabilities = (float[][]) result.get(1).getValue();
       boolean[] marks = (boolean[]) result.get("unfamiliar").orElseThrow().getValue();
       for (int i = 0; i < items.size(); i++) {
-        assertThat(probabilities[i]).containsExactly(expected[i], within(1e-4f));
+        assertThat(probabilities[i]).containsExactly(expected[i], within(tolerance));
         assertThat(labels[i])
             .isEqualTo(
                 "Größe " + (expected[i][1] >= (threshold == null ? 0.5 : threshold) ? 1 : 0));

@@ -34,6 +34,9 @@ enum ChoiceSentence {
       ReasonCode.CHOSE_FOR_SETTING,
       "Chose the {0} from scratch, because the setting \"{1}\" rules out a pretrained encoder."),
   CHOSE_FOR_TABLE(ReasonCode.CHOSE_FOR_TABLE, "Chose the {0}, because the dataset is a table."),
+  CHOSE_FOR_RECORDINGS(
+      ReasonCode.CHOSE_FOR_RECORDINGS,
+      "Chose fixed random convolutions with a small MLP, because they learn recordings from few examples."),
   CHOSE_FOR_OTHER_ITEMS(
       ReasonCode.CHOSE_FOR_OTHER_ITEMS,
       "Chose the {0}, because no pretrained encoder suits these items."),

@@ -24,12 +24,12 @@ record FoldChoice(TrainingData data) {
   private static final long MOST_NUMBERS = 25_000_000;
 
   /**
-   * Adds folds to the choice for a table or for embeddings, unless their number is given.
+   * Adds folds to the choice for a table, recordings or embeddings, unless their number is given.
    *
    * @param effective the chosen settings with those that the user has given
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given, Hyperparameters effective) {
-    boolean fast = data.isTable() || Encoder.of(effective).isPresent();
+    boolean fast = data.isTable() || data.hasRecordings() || Encoder.of(effective).isPresent();
     long items = data.view().trainingItems() + data.view().validationItems();
     if (!fast
         || items > MOST_ITEMS

@@ -49,13 +49,17 @@ public record GivenSettings(Map<String, Object> values) {
         .contains(TabularRecipe.NAME);
   }
 
+  boolean wantsNoEncoder() {
+    return encoderText().equals(Encoder.NONE);
+  }
+
   boolean hasRecipe() {
     return values.containsKey(HyperparameterCatalog.RECIPE.key());
   }
 
   /** The key of a setting that only a network from scratch can follow. */
   Optional<String> againstEncoder() {
-    if (encoderText().equals(Encoder.NONE)) {
+    if (wantsNoEncoder()) {
       return Optional.of(HyperparameterCatalog.ENCODER.key());
     }
     return HyperparameterCatalog.additional().stream()

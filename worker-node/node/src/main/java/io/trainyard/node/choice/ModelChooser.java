@@ -52,6 +52,9 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
           ChoiceSentence.CHOSE_FOR_SETTING.with(
               ModelType.MLP.name(), HyperparameterCatalog.RECIPE.key()));
     }
+    if (data.hasRecordings()) {
+      return forRecordings(given);
+    }
     return given
         .againstEncoder()
         .map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key))
@@ -60,6 +63,17 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
 
   private static Recommendation mlp(Hyperparameters defaults, Filled why) {
     return new Recommendation(ModelType.MLP, defaults, ChoiceSentence.join(List.of(why)));
+  }
+
+  private Recommendation forRecordings(GivenSettings given) {
+    if (!given.wantsNoEncoder()) {
+      return mlp(data.defaults(ModelType.MLP), ChoiceSentence.CHOSE_FOR_RECORDINGS.with());
+    }
+    Filled why =
+        ChoiceSentence.CHOSE_FOR_SETTING.with(
+            ModelType.LSTM.name(), HyperparameterCatalog.ENCODER.key());
+    return new Recommendation(
+        ModelType.LSTM, data.defaults(ModelType.LSTM), ChoiceSentence.join(List.of(why)));
   }
 
   private Recommendation forTexts() {
@@ -141,7 +155,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   }
 
   private double encodingSeconds(Encoder encoder, int workers) {
-    Embedding embedding = data.embedding(data.defaults(encoder)).orElseThrow();
+    Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
     return data.view().items() * embedding.gigaflopsPerItem() / (GIGAFLOPS * Math.max(1, workers));
   }
 

@@ -36,6 +36,9 @@ public record RunSettings(ClusterMeans cluster) {
     if (data == null) {
       given.encoder().ifPresent(RunSettings::checkForMnist);
     }
+    if (model != null && data != null && data.hasRecordings()) {
+      return withFolds(model, request, given, data);
+    }
     if (model != null) {
       return data == null
           ? request.toSpec(model)
@@ -51,6 +54,16 @@ public record RunSettings(ClusterMeans cluster) {
       chosen = new FoldChoice(data).addTo(chosen, given, withoutFolds.hyperparameters());
     }
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
+  }
+
+  /** Recordings are often so few that a single network is much worse, whatever its type. */
+  private static RunSpec withFolds(
+      ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
+    Hyperparameters usual = defaults(model, given, data);
+    Recommendation wanted = new Recommendation(model, usual, ChoiceSentence.join(List.of()));
+    Hyperparameters effective = request.toSpec(model, usual).hyperparameters();
+    return request.toSpec(
+        model, new FoldChoice(data).addTo(wanted, given, effective).hyperparameters());
   }
 
   private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {

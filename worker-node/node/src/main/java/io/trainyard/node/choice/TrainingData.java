@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
@@ -53,12 +54,13 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
   }
 
   NetworkLayout layout(ModelType model, Hyperparameters settings) {
-    ItemShape input = embedding(settings).map(step -> ItemShape.of(step.size())).orElse(shape());
+    ItemShape input =
+        embedding(model, settings).map(step -> ItemShape.of(step.size())).orElse(shape());
     return NetworkLayout.of(model, input, view.classes(), manifest.preparation(), settings);
   }
 
-  Optional<Embedding> embedding(Hyperparameters settings) {
-    return Embedding.of(settings, shape(), manifest.preparation());
+  Optional<Embedding> embedding(ModelType model, Hyperparameters settings) {
+    return Embedding.of(model, settings, shape(), manifest.preparation());
   }
 
   boolean fits(Encoder encoder) {
@@ -76,13 +78,17 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return view.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
   }
 
+  boolean hasRecordings() {
+    return manifest.preparation() instanceof SeriesPreparation;
+  }
+
   List<TextColumn> texts() {
     return manifest.preparation() instanceof TablePreparation table ? table.texts() : List.of();
   }
 
   /** Whether the items are grey or colour pictures. */
   boolean hasPictures() {
-    return !isTable() && shape().pictureChannels() > 0;
+    return !isTable() && !hasRecordings() && shape().pictureChannels() > 0;
   }
 
   boolean isGrey() {

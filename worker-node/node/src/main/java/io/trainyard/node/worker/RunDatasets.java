@@ -144,6 +144,9 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
 
   private static Optional<Embedding> embedding(RunToHelp run, DatasetManifest manifest) {
     return Embedding.of(
-        run.spec().hyperparameters(), new ItemShape(manifest.itemShape()), manifest.preparation());
+        run.spec().model(),
+        run.spec().hyperparameters(),
+        new ItemShape(manifest.itemShape()),
+        manifest.preparation());
   }
 }

@@ -3,8 +3,11 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import java.time.Instant;
@@ -29,6 +32,15 @@ final class ExampleData {
         items,
         List.of(28, 28),
         new PicturePreparation(PicturePreparation.Fit.DRAWING));
+  }
+
+  static TrainingData recordings(long items, int steps) {
+    return of(
+        DatasetManifest.SERIES_CLASSIFICATION,
+        items,
+        List.of(1, steps),
+        new SeriesPreparation(
+            List.of(new Feature("x", 0, 1)), steps, SeriesSource.of(SeriesSource.Form.TS), null));
   }
 
   /** A table with a column of texts for each flag, which says whether they are in English. */

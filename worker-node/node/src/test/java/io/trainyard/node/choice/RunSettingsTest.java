@@ -88,6 +88,32 @@ class RunSettingsTest {
         .isOne();
   }
 
+  @ParameterizedTest
+  @CsvSource({"20, 9", "500, 150", "5000, 150", "50, 100000"})
+  void recordingsGetRandomConvolutionsOrTheLstmWithFolds(long items, int steps) {
+    TrainingData data = ExampleData.recordings(items, steps);
+
+    assertThat(reason(chosen(data))).startsWith("Chose fixed random convolutions");
+    assertThat(chosen(data).hyperparameters().folds()).isEqualTo(5);
+    assertThat(run(ModelType.MLP, data, Map.of()).hyperparameters())
+        .isEqualTo(chosen(data).hyperparameters());
+    assertThat(run(ModelType.LSTM, data, Map.of()).hyperparameters().folds()).isEqualTo(5);
+    assertThat(run(ModelType.LSTM, data, Map.of("folds", 1)).hyperparameters().folds()).isOne();
+    assertThat(kind(run(null, data, Map.of("encoder", "none")))).isEqualTo("LSTM");
+  }
+
+  @Test
+  void recordingsAreNoPictures() {
+    TrainingData data = ExampleData.recordings(100, 150);
+
+    assertThatThrownBy(() -> run(ModelType.CNN, data, Map.of()))
+        .hasMessageContaining("these are recordings. Use an MLP or an LSTM.");
+    assertThatThrownBy(() -> run(null, data, Map.of("encoder", "resnet18")))
+        .hasMessageContaining("this dataset has none");
+    assertThatThrownBy(() -> run(ModelType.LSTM, data, Map.of("shift", 0.1)))
+        .hasMessageContaining("needs pictures");
+  }
+
   @Test
   void aGivenNumberOfFoldsWins() {
     RunSpec one = run(null, ExampleData.table(100), Map.of("folds", 1));

@@ -16,8 +16,13 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
 
   @Override
   public long parameters(ItemShape item, int outputs) {
+    return parameters(inputFormat().shape(item).get(0), units, outputs);
+  }
+
+  /** The parameters of recurrent layers and an output layer, for steps of so many numbers. */
+  static long parameters(long numbers, List<Integer> units, int outputs) {
     long sum = 0;
-    long inputs = inputFormat().shape(item).get(0);
+    long inputs = numbers;
     for (int size : units) {
       sum += 4 * (inputs + size + 1) * size;
       inputs = size;
@@ -34,15 +39,18 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     for (int i = 0; i < units.size(); i++) {
-      LSTM layer =
-          layers
-              .withUnits(new LSTM.Builder())
-              .nOut(units.get(i))
-              .weightInit(WeightInit.XAVIER)
-              .activation(Activation.TANH)
-              .forgetGateBiasInit(1)
-              .build();
+      LSTM layer = layer(layers, units.get(i));
       layers.add(i == units.size() - 1 ? new LastTimeStep(layer) : layer);
     }
+  }
+
+  static LSTM layer(HiddenLayers layers, int units) {
+    return layers
+        .withUnits(new LSTM.Builder())
+        .nOut(units)
+        .weightInit(WeightInit.XAVIER)
+        .activation(Activation.TANH)
+        .forgetGateBiasInit(1)
+        .build();
   }
 }

@@ -6,7 +6,9 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TabularRecipe;
+import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.targets.Target;
 import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.nd4j.linalg.learning.config.Adam;
@@ -21,6 +23,21 @@ public interface NetworkArchitecture {
               : new MlpArchitecture(chosen.get(UNITS, model));
       case CNN -> new CnnArchitecture(chosen.get(FILTERS, model), chosen.get(UNITS, model));
       case LSTM -> new LstmArchitecture(chosen.get(UNITS, model));
+    };
+  }
+
+  /**
+   * The same for recordings, of which an MLP receives the embedding; empty if it cannot learn them.
+   */
+  static Optional<NetworkArchitecture> forRecordings(ModelType model, Hyperparameters chosen) {
+    return switch (model) {
+      case MLP ->
+          Optional.of(
+              TabularRecipe.isUsedBy(chosen)
+                  ? of(model, chosen)
+                  : new RecordingHeadArchitecture(chosen.get(UNITS, model)));
+      case LSTM -> Optional.of(new RecordingLstmArchitecture(chosen.get(UNITS, model)));
+      case CNN -> Optional.empty();
     };
   }
 
@@ -44,6 +61,21 @@ public interface NetworkArchitecture {
   /** Completes the target's layer, which follows the others. */
   default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder ofTarget) {
     return layers.withUnits(ofTarget);
+  }
+
+  /** Whether it starts with layers that are fitted to the training items before the first step. */
+  default boolean hasFittedLayers() {
+    return false;
+  }
+
+  /** The parameters of these layers, for a sample of the training items. */
+  default float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
+    return new float[0];
+  }
+
+  /** The share of an item's label that is spread evenly over all classes while it is learned. */
+  default float labelSmoothing() {
+    return 0;
   }
 
   /** The share of its mean square that Adam keeps in each step. */

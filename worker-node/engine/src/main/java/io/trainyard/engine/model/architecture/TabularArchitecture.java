@@ -91,8 +91,13 @@ public record TabularArchitecture(List<Integer> units) implements NetworkArchite
     return 50;
   }
 
-  /** The network's first parameters, fitted to a sample of the training items. */
-  public float[] firstParameters(Batch sample, ItemShape item, Target target) {
+  @Override
+  public boolean hasFittedLayers() {
+    return true;
+  }
+
+  @Override
+  public float[] firstParameters(Batch sample, ItemShape item, Target target, long seed) {
     return ColumnFeatures.parameters(sample, target, item.size(), featuresOfColumn(item));
   }
 
@@ -100,7 +105,7 @@ public record TabularArchitecture(List<Integer> units) implements NetworkArchite
     return Math.max(1, Math.min(MOST_FEATURES_OF_COLUMN, MOST_FEATURES / item.size()));
   }
 
-  private static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {
+  static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {
     return new ElementWiseMultiplicationLayer.Builder()
         .nIn(features)
         .nOut(features)

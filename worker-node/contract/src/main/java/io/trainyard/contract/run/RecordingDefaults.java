@@ -1,0 +1,50 @@
+package io.trainyard.contract.run;
+
+import io.trainyard.contract.dataset.DatasetView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The default hyperparameters for recordings. docs/decisions/0026-random-convolutions.md has the
+ * measurements.
+ */
+final class RecordingDefaults {
+  private static final int FEWEST_EPOCHS = 10;
+  private static final int MOST_EPOCHS = 200;
+
+  private static final int HEAD_BATCH = 32;
+  private static final int HEAD_ITERATIONS = 200;
+  private static final double HEAD_RATE = 0.001;
+  private static final double HEAD_DECAY = 0.001;
+  private static final int FEWEST_UNITS = 32;
+  private static final int MOST_UNITS = 256;
+
+  private static final int LSTM_BATCH = 16;
+  private static final int LSTM_ITERATIONS = 600;
+  private static final double LSTM_RATE = 0.003;
+  private static final int LSTM_UNITS = 64;
+
+  private RecordingDefaults() {}
+
+  static Hyperparameters of(ModelType model, DatasetView dataset) {
+    Map<String, Object> additional = new HashMap<>();
+    additional.put(HyperparameterCatalog.SCHEDULE.key(), "cosine");
+    boolean head = model == ModelType.MLP;
+    int units =
+        Math.max(FEWEST_UNITS, Math.min(MOST_UNITS, Integer.highestOneBit(4 * dataset.classes())));
+    additional.put(HyperparameterCatalog.UNITS.key(), List.of(head ? units : LSTM_UNITS));
+    if (head) {
+      additional.put(HyperparameterCatalog.WEIGHT_DECAY.key(), HEAD_DECAY);
+    }
+    long items = Math.max(1, dataset.trainingItems());
+    int batch = (int) Math.min(head ? HEAD_BATCH : LSTM_BATCH, Long.highestOneBit(items));
+    double enough = (head ? HEAD_ITERATIONS : LSTM_ITERATIONS) / Math.ceil((double) items / batch);
+    return new Hyperparameters(
+        (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, Math.ceil(enough))),
+        batch,
+        head ? HEAD_RATE : LSTM_RATE,
+        model.defaults.seed(),
+        additional);
+  }
+}

@@ -1,0 +1,79 @@
+package io.trainyard.engine.familiarity;
+
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * A recording without an encoder: for each channel, its mean, and how much it changes within 1, 2,
+ * 4 and more steps. Unlike the values, this hardly depends on when something happens.
+ */
+public record RecordingSketch(int channels, int steps) implements ItemView {
+  /** Changes are compared by their logarithms; smaller ones than this are all alike. */
+  private static final float LEAST_CHANGE = 0.01f;
+
+  public RecordingSketch {
+    Familiarity.require(
+        channels > 0 && steps > 1 && (long) channels * steps <= SeriesPreparation.MAX_VALUES);
+  }
+
+  @Override
+  public int size() {
+    return channels * (1 + lags().length);
+  }
+
+  @Override
+  public boolean fits(ItemShape input) {
+    return input.equals(ItemShape.of(channels, steps));
+  }
+
+  private int[] lags() {
+    return IntStream.iterate(1, lag -> lag <= steps / 2, lag -> 2 * lag).toArray();
+  }
+
+  @Override
+  public float[] of(float[] item) {
+    FloatBuffer sketch = FloatBuffer.allocate(size());
+    for (int first = 0; first < channels * steps; first += steps) {
+      sketch.put((float) mean(first, steps, at -> item[at]));
+      for (int lag : lags()) {
+        double change = mean(first, steps - lag, at -> Math.abs(item[at + lag] - item[at]));
+        sketch.put((float) StrictMath.log(change + LEAST_CHANGE));
+      }
+    }
+    return sketch.array();
+  }
+
+  private static double mean(int first, int count, IntToDoubleFunction values) {
+    double sum = 0;
+    for (int at = first; at < first + count; at++) {
+      sum += values.applyAsDouble(at);
+    }
+    return sum / count;
+  }
+
+  @Override
+  public String addTo(OnnxGraph graph, String items) {
+    GraphMath math = new GraphMath(graph);
+    String values = math.apply("Reshape", items, graph.integers(-1, channels, steps));
+    List<String> parts = new ArrayList<>(List.of(math.apply("GlobalAveragePool", values)));
+    for (int lag : lags()) {
+      String changes =
+          math.apply("Sub", part(math, values, lag, steps), part(math, values, 0, steps - lag));
+      String change = math.apply("GlobalAveragePool", math.apply("Abs", changes));
+      parts.add(math.apply("Log", math.apply("Add", change, math.number(LEAST_CHANGE))));
+    }
+    return math.apply("Flatten", graph.add("Concat", parts, OnnxAttribute.of("axis", 2)));
+  }
+
+  private static String part(GraphMath math, String values, int from, int to) {
+    OnnxGraph graph = math.graph();
+    return math.apply("Slice", values, graph.integers(from), graph.integers(to), graph.integers(2));
+  }
+}
