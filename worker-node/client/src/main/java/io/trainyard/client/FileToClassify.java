@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A file with something to classify. Tables are recognised like those of datasets. */
 public record FileToClassify(Path path, Kind kind) {
@@ -44,6 +45,33 @@ public record FileToClassify(Path path, Kind kind) {
     return files;
   }
 
+  /** Whether the files need {@link #ofRecordings} if the model is one of recordings. Blocking. */
+  public static boolean mayHaveRecordings(List<Path> given) {
+    return given.stream()
+        .filter(Files::isReadable)
+        .anyMatch(
+            path ->
+                Files.isDirectory(path)
+                    ? filesIn(path).stream()
+                        .anyMatch(file -> FileTypeDetection.hasTableName(file.toString()))
+                    : isZip(path));
+  }
+
+  /** For a model of recordings, a folder or a zip file is sent as a whole, like a table. */
+  public static List<FileToClassify> ofRecordings(List<Path> given) {
+    return given.stream()
+        .flatMap(
+            path ->
+                Files.isReadable(path) && (Files.isDirectory(path) || isZip(path))
+                    ? Stream.of(new FileToClassify(path, Kind.TABLE))
+                    : of(List.of(path)).stream())
+        .toList();
+  }
+
+  private static boolean isZip(Path file) {
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
+  }
+
   private static List<FileToClassify> picturesIn(Path folder) {
     List<FileToClassify> pictures =
         filesIn(folder).stream()
@@ -72,7 +100,7 @@ public record FileToClassify(Path path, Kind kind) {
     if (name.endsWith(".json")) {
       return Kind.ITEM;
     }
-    if (name.endsWith(".zip")) {
+    if (isZip(file)) {
       if (FileTypeDetection.isZippedTable(file)) {
         return Kind.TABLE;
       }

@@ -18,12 +18,13 @@ import java.util.zip.ZipFile;
 /** Tells tables from other files, by their names and, where those leave it open, their content. */
 final class FileTypeDetection {
   private static final String ENDING =
-      "\\.(?:(?:csv|tsv|tab|txt|data|arff|jsonl|ndjson)(?:\\.gz)?|xlsx|ods|parquet)$";
+      "\\.(?:(?:csv|tsv|ts|tab|txt|data|arff|jsonl|ndjson)(?:\\.gz)?|xlsx|ods|parquet)$";
   private static final Pattern TABLE = Pattern.compile(ENDING, Pattern.CASE_INSENSITIVE);
   private static final Pattern PICTURE =
       Pattern.compile(
           "\\.(png|jpe?g|jfif|gif|bmp|webp|tiff?|hei[cf]|avif)$", Pattern.CASE_INSENSITIVE);
 
+  private static final int SPLIT_FILES = 3;
   private static final int SNIFFED_BYTES = 4096;
 
   private FileTypeDetection() {}
@@ -61,7 +62,7 @@ final class FileTypeDetection {
     if (names.stream().anyMatch(FileTypeDetection::hasPictureName)) {
       return false;
     }
-    if (hasFoldersOfTexts(names)) {
+    if (hasFoldersOfTexts(names) || hasRecordings(names)) {
       return false;
     }
     List<String> tables = names.stream().filter(FileTypeDetection::hasTableName).toList();
@@ -76,6 +77,14 @@ final class FileTypeDetection {
     return names.size() == 1
         && !names.get(0).toLowerCase(Locale.ROOT).endsWith(".zip")
         && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
+  }
+
+  /** More tables than there are splits, or a pair such as ECG_TRAIN.tsv and ECG_TEST.tsv. */
+  private static boolean hasRecordings(List<String> names) {
+    List<String> tables = names.stream().filter(FileTypeDetection::hasTableName).toList();
+    return tables.size() > 1
+        && (tables.size() > SPLIT_FILES
+            || tables.stream().anyMatch(name -> name.matches(".*(\\.ts|_TRAIN\\.\\w+)")));
   }
 
   private static boolean hasTextName(String name) {

@@ -206,7 +206,8 @@ public final class ModelsClient {
   }
 
   /**
-   * Classifies the rows of a table file, at most {@value PredictionList#MAX_PREDICTIONS}.
+   * Classifies the rows of a table file, or the recordings of a file or folder, at most {@value
+   * PredictionList#MAX_PREDICTIONS}.
    *
    * @param top how many classes to return for each row
    */
@@ -237,7 +238,11 @@ public final class ModelsClient {
 
   private Call tablePredictions(String model, Path table, TransferProgress progress) {
     Multipart form = new Multipart();
-    addFile(form, "table", table);
+    if (Files.isDirectory(table)) {
+      form.folder("table", table);
+    } else {
+      addFile(form, "table", table);
+    }
     CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
     return predictions(model).body(form.mediaType(), body);
   }

@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import java.util.ArrayList;
@@ -57,6 +58,13 @@ final class UploadSummaryText {
         preview.testItems() > 0
             ? "test items: " + QuantityFormat.count(preview.testItems())
             : "one in six becomes a test item";
+    if (preview.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)) {
+      return "%s recordings of %s, %s"
+          .formatted(
+              QuantityFormat.count(preview.items()),
+              QuantityFormat.count(preview.itemShape().get(1), "step"),
+              test);
+    }
     String kind = textColumns().isEmpty() ? " of " + shape + " numbers, " : " with text, ";
     return QuantityFormat.count(preview.items()) + kind + test;
   }
@@ -85,6 +93,9 @@ final class UploadSummaryText {
   }
 
   private void columns() {
+    if (preview.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)) {
+      add("channels", Words.some(preview.columns(), COLUMNS_SHOWN));
+    }
     if (!textColumns().isEmpty()) {
       add("texts", DatasetText.learnedAsText(textColumns()));
     }

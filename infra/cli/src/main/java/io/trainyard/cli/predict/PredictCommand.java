@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "predict",
     mixinStandardHelpOptions = true,
     description = {
-      "Predict the class or number of pictures, texts or the rows of a table with a model.",
+      "Predict the class or number of pictures, texts, recordings or the rows of a table with a model.",
       "A file is a picture, a table like those for `trainyard dataset add`, or a .json file with"
           + " one item: the cells of a row ({\"width\": 1.4}) or a list of all values. For a"
           + " folder, each picture in it gets an answer.",
@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
           + " like missing values in training.",
       "For a model of texts, a .txt file is one text, a folder stands for its .txt files, and a .csv"
           + " file with one column has a text in each line.",
+      "Recordings can have any form that `trainyard dataset add` reads. Each window of a log gets an answer.",
       "If you name a run that is still training, its newest checkpoint is used."
     },
     footerHeading = "%nExamples:%n",
@@ -200,14 +201,17 @@ public final class PredictCommand extends JsonLinesCommand {
     }
   }
 
+  private ModelInputs inputs() {
+    TrainyardClient client = context.client();
+    return client.models().inputs(ModelLookup.runId(client, model));
+  }
+
   /** The model decides what a folder or a .txt file stands for. */
   private Optional<TextFiles> textFiles() {
     if (!checked(() -> TextFiles.areAmong(files))) {
       return Optional.empty();
     }
-    TrainyardClient client = context.client();
-    ModelInputs inputs = client.models().inputs(ModelLookup.runId(client, model));
-    if (!(inputs.preparation() instanceof TablePreparation table)) {
+    if (!(inputs().preparation() instanceof TablePreparation table)) {
       return Optional.empty();
     }
     if (!table.hasOnlyOneText() && files.stream().anyMatch(Files::isDirectory)) {
@@ -226,11 +230,17 @@ public final class PredictCommand extends JsonLinesCommand {
 
   /** Checks everything that can be wrong before the first prediction. */
   private List<FileToClassify> checkedFiles() {
-    Optional<TextFiles> textFiles = textFiles();
+    boolean recordings =
+        checked(() -> FileToClassify.mayHaveRecordings(files)) && inputs().series() != null;
+    Optional<TextFiles> textFiles = recordings ? Optional.empty() : textFiles();
     List<FileToClassify> given =
-        checked(
-            () ->
-                textFiles.map(found -> found.of(files)).orElseGet(() -> FileToClassify.of(files)));
+        recordings
+            ? checked(() -> FileToClassify.ofRecordings(files))
+            : checked(
+                () ->
+                    textFiles
+                        .map(found -> found.of(files))
+                        .orElseGet(() -> FileToClassify.of(files)));
     if (output != null) {
       NewFileCheck.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);

@@ -57,7 +57,7 @@ record TableClassifier(
         commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
         AnsweredRows rows = read(answers);
         commandOutput
-            .fit(rows.toTable(models.inputs(run).preparation()))
+            .fit(rows.toTable(models.inputs(run).anyPreparation()))
             .lines(commandOutput.style())
             .forEach(commandOutput::print);
         rows.more().ifPresent(commandOutput::print);

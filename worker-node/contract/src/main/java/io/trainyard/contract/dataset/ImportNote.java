@@ -94,6 +94,28 @@ public enum ImportNote {
   SPLIT_BY_COLUMN("The rows are split by time, and column %s says which are the latest."),
   SPLIT_BY_ORDER("The rows are split by time, and the last ones of the table count as the latest."),
   TOO_MANY_TO_COMPARE("With more than %d items, equal ones and repeated ids are not looked for."),
+  READ_AS_RECORDINGS(
+      "The rows were read as recordings over time (--as table treats each row alone)."),
+  LOOKS_LIKE_RECORDINGS(
+      "Each row looks like a recording over time. If it is one, read it as such (--as series)."),
+  FILES_NOT_READ("Files beside the recordings were left out: %d, such as %s."),
+  COLUMNS_NO_CHANNELS("Columns that are no part of the recordings were left out: %s."),
+  STEPS_SKIPPED("Rows of %s without a time or with another number of cells were skipped: %d."),
+  TIMES_SORTED("Rows were out of order and were sorted by their time."),
+  TIMES_REPEATED("Some times of a recording are repeated; the first row of each was read."),
+  TIMES_COARSE("Many rows share a time, so they count as even steps in the order of the file."),
+  TIMES_RESTART(
+      "The time starts again several times, so the rows keep the order of the file. If they are several recordings, name the column that tells them apart (--id-column)."),
+  GAPS_INTERPOLATED("Missing values were interpolated from their neighbours: %d."),
+  RECORDINGS_STRETCHED("Recordings of %d to %d steps were brought to %d steps."),
+  RECORDINGS_WITHOUT_LABEL("Recordings or windows without a label were left out: %d."),
+  WINDOWS_CUT(
+      "The log was cut into windows of %d rows, one every %d rows (--window, --stride). Windows that overlap stay in one split."),
+  WINDOWS_ANSWERED("Each answer is for a window of %d rows, one every %d rows."),
+  PERSONS_GROUPED(
+      "The recordings are of %d individuals, such as %s. Those of each stay in one split, so that the test shows how well new ones are predicted (--group none separates them)."),
+  PERSONS_TESTED(
+      "%d of %d test recordings are of individuals that training recordings are of, too. If the model is meant for new ones, add all recordings without a test set."),
   /** This and the following are reasons to leave out a column. */
   COLUMN_EMPTY("It has no values."),
   COLUMN_CONSTANT("It has one value only."),
@@ -112,6 +134,11 @@ public enum ImportNote {
   FAULT_CELLS("has %d cells instead of %d"),
   FAULT_CLASS_NAME("is no name of a class"),
   FAULT_EMPTY("is empty"),
+  FAULT_FEW_STEPS("has %d steps, but a recording needs at least %d"),
+  FAULT_MANY_STEPS(
+      "has more than the limit of %d steps: shorten it, or cut it into windows (--window)"),
+  FAULT_CHANNEL("has no values for the channel %s"),
+  FAULT_LABELS("begins a recording with several labels"),
   FAULT_NO_TEXT("is no text file"),
   FAULT_NO_PICTURE("is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture"),
   FAULT_HEIC("is a HEIC picture: open it in an image editor and export it as JPEG or PNG"),

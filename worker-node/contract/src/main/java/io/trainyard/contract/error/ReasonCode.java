@@ -244,6 +244,8 @@ public enum ReasonCode {
   NO_ROWS,
   /** (file). */
   SEVERAL_TABLES,
+  /** The table has times and one number (file, column of the number). */
+  FORECAST,
   /** A quote in a table is never closed (file, line as text). */
   OPEN_QUOTE,
   /** The table has only one column (file). */

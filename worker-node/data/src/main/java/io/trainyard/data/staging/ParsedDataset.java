@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.IndexedItems;
 import java.io.IOException;
@@ -96,8 +97,37 @@ public record ParsedDataset(
         stagedFiles);
   }
 
+  /** The same dataset with a further warning, which comes first. */
+  public ParsedDataset with(DataWarning warning) {
+    Arrangement warned =
+        new Arrangement(
+            arrangement.splits(),
+            arrangement.groups(),
+            arrangement.origins(),
+            arrangement.columns(),
+            Stream.concat(Stream.of(warning), arrangement.warnings().stream()).toList());
+    return new ParsedDataset(
+        kind,
+        training,
+        validation,
+        test,
+        balance,
+        features,
+        rows,
+        faultCount,
+        firstFaults,
+        Stream.concat(Stream.of(warning.sentence()), warnings.stream()).toList(),
+        preparation,
+        tableColumns,
+        warned,
+        stagedFiles);
+  }
+
   /** The names of the columns of {@link #rows()}. */
   public List<String> columns() {
+    if (preparation instanceof SeriesPreparation series) {
+      return series.channelNames();
+    }
     return preparation instanceof TablePreparation table
         ? table.learnedColumns()
         : features.stream().map(Feature::name).toList();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the inputs of the network stand in a file, and how they are written there. Not thread-safe.
  */
-final class ImportCellReader {
+public final class ImportCellReader {
   private final int[] positions;
   private final CellParser[] parsers;
 
@@ -53,7 +53,7 @@ final class ImportCellReader {
   }
 
   /** A parser that returns NaN for numbers that stand for missing values. */
-  static CellParser numberParser(NumericColumnFormat syntax, List<Double> gapNumbers) {
+  public static CellParser numberParser(NumericColumnFormat syntax, List<Double> gapNumbers) {
     CellParser parser = CellParser.of(syntax);
     if (gapNumbers.isEmpty()) {
       return parser;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped which rows are no data
  * @param notes number of lines with text that do not belong to the table
  */
-record ProfiledTable(
+public record ProfiledTable(
     TableText text,
     TableLayout layout,
     List<ColumnProfile> profiles,
@@ -46,20 +46,26 @@ record ProfiledTable(
       throws IOException {
     TableText text = TableText.open(file, folder);
     try {
-      TableLayout layout = LayoutDetection.detect(text, delimiter, header);
-      LongAdder ragged = new LongAdder();
-      ProfiledTable table =
-          profile(
-              text,
-              layout,
-              (line, cells) -> ragged.increment(),
-              SkippedRows.TOTALS_AND_SINGLE_VALUES);
-      table.refuseLetter(ragged.sum());
-      return table;
+      return of(text, delimiter, header);
     } catch (IOException | RuntimeException e) {
       text.close();
       throw e;
     }
+  }
+
+  /** The same for a text that is open. */
+  public static ProfiledTable of(
+      TableText text, @Nullable String delimiter, @Nullable Boolean header) throws IOException {
+    TableLayout layout = LayoutDetection.detect(text, delimiter, header);
+    LongAdder ragged = new LongAdder();
+    ProfiledTable table =
+        profile(
+            text,
+            layout,
+            (line, cells) -> ragged.increment(),
+            SkippedRows.TOTALS_AND_SINGLE_VALUES);
+    table.refuseLetter(ragged.sum());
+    return table;
   }
 
   /**
@@ -149,7 +155,7 @@ record ProfiledTable(
   }
 
   /** Reads all rows again, in the same order. */
-  DataRows rows(RaggedRows ragged) throws IOException {
+  public DataRows rows(RaggedRows ragged) throws IOException {
     return DataRows.open(text, layout, ragged, skipped);
   }
 

@@ -76,6 +76,21 @@ public final class TableDatasetReader {
       StagingLimits limits,
       HoldOut holdOut)
       throws IOException {
+    try (ProfiledTable profiled =
+        ProfiledTable.open(table, folder, options.delimiter(), options.header())) {
+      return read(profiled, test, options, folder, limits, holdOut);
+    }
+  }
+
+  /** The same for a table that is open. */
+  public static ParsedDataset read(
+      ProfiledTable table,
+      Optional<DatasetFile> test,
+      UploadOptions options,
+      Path folder,
+      StagingLimits limits,
+      HoldOut holdOut)
+      throws IOException {
     ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     staging.classes().mergeSimilar(options.mergesClasses());
     try {
@@ -86,60 +101,58 @@ public final class TableDatasetReader {
     }
   }
 
-  private ParsedDataset read(DatasetFile file, Optional<DatasetFile> test) throws IOException {
-    try (ProfiledTable table =
-        ProfiledTable.open(file, folder, options.delimiter(), options.header())) {
-      if (table.layout().width() < 2) {
-        throw DatasetErrors.invalidOption("delimiter", file.name() + ONE_COLUMN)
-            .withReason(ReasonCode.ONE_COLUMN, file.name());
-      }
-      TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
-      List<TableColumn> columns = arranging.columns();
-      List<TableColumn> inputs = inputs(columns);
-      List<TableColumn> textColumns = columns.stream().filter(TableColumn::text).toList();
-      StagedTexts texts =
-          new StagedTexts(
-              textColumns.stream().map(TableColumn::name).toList(),
-              new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
-      TableColumn classes = classColumn(columns);
-      RowStaging rows = new RowStaging(staging, faults, texts);
-      int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
-      rows.addAll(
-          table,
-          ImportCellReader.of(inputs),
-          textPositions,
-          classes.index(),
-          new LabelCells(classes, classes.syntax()),
-          TargetSplit.TRAINING,
-          arranging.recorder(table.layout(), test.isPresent() ? file.name() : ""));
-      if (test.isPresent()) {
-        try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
-          List<TableColumn> needed = new ArrayList<>(inputs);
-          needed.addAll(textColumns);
-          needed.add(classes);
-          int[] found = find(table, needed, other);
-          ImportCellReader cells =
-              ImportCellReader.in(other, inputs, Arrays.copyOf(found, inputs.size()));
-          int last = found.length - 1;
-          NumericColumnFormat syntax = classes.syntax();
-          rows.addAll(
-              other,
-              cells,
-              Arrays.copyOfRange(found, inputs.size(), last),
-              found[last],
-              new LabelCells(
-                  classes,
-                  syntax == null
-                      ? null
-                      : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax)),
-              TargetSplit.TEST,
-              arranging.recorder(other.layout(), test.get().name()));
-        }
-      }
-      List<String> warnings =
-          TableWarnings.of(table, columns, withLabelOf(table), rows.withoutClass());
-      return toDataset(table, arranging, texts, rows.samples(), warnings);
+  private ParsedDataset read(ProfiledTable table, Optional<DatasetFile> test) throws IOException {
+    String file = table.text().name();
+    if (table.layout().width() < 2) {
+      throw DatasetErrors.invalidOption("delimiter", file + ONE_COLUMN)
+          .withReason(ReasonCode.ONE_COLUMN, file);
     }
+    TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
+    List<TableColumn> columns = arranging.columns();
+    List<TableColumn> inputs = inputs(columns);
+    List<TableColumn> textColumns = columns.stream().filter(TableColumn::text).toList();
+    StagedTexts texts =
+        new StagedTexts(
+            textColumns.stream().map(TableColumn::name).toList(),
+            new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
+    TableColumn classes = classColumn(columns);
+    RowStaging rows = new RowStaging(staging, faults, texts);
+    int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
+    rows.addAll(
+        table,
+        ImportCellReader.of(inputs),
+        textPositions,
+        classes.index(),
+        new LabelCells(classes, classes.syntax()),
+        TargetSplit.TRAINING,
+        arranging.recorder(table.layout(), test.isPresent() ? file : ""));
+    if (test.isPresent()) {
+      try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
+        List<TableColumn> needed = new ArrayList<>(inputs);
+        needed.addAll(textColumns);
+        needed.add(classes);
+        int[] found = find(table, needed, other);
+        ImportCellReader cells =
+            ImportCellReader.in(other, inputs, Arrays.copyOf(found, inputs.size()));
+        int last = found.length - 1;
+        NumericColumnFormat syntax = classes.syntax();
+        rows.addAll(
+            other,
+            cells,
+            Arrays.copyOfRange(found, inputs.size(), last),
+            found[last],
+            new LabelCells(
+                classes,
+                syntax == null
+                    ? null
+                    : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax)),
+            TargetSplit.TEST,
+            arranging.recorder(other.layout(), test.get().name()));
+      }
+    }
+    List<String> warnings =
+        TableWarnings.of(table, columns, withLabelOf(table), rows.withoutClass());
+    return toDataset(table, arranging, texts, rows.samples(), warnings);
   }
 
   private TableScan scan(ProfiledTable table) {

@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
@@ -235,7 +234,6 @@ public final class DatasetsService implements Datasets {
   public SampleList samples(String ref) {
     DatasetView view = catalog.find(ref);
     DatasetManifest manifest = catalog.manifest(view.id());
-    List<Feature> features = Optional.ofNullable(manifest.features()).orElse(List.of());
     try {
       Chunk first =
           new CachedChunkSource(
@@ -247,9 +245,7 @@ public final class DatasetsService implements Datasets {
                   ChunkReadRetryPolicy.NO_RETRY)
               .get(0);
       return new SampleList(
-          view.id(),
-          features.stream().map(Feature::name).toList(),
-          ItemSampler.pick(first, manifest));
+          view.id(), ItemSampler.columns(manifest), ItemSampler.pick(first, manifest));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);
@@ -260,12 +256,10 @@ public final class DatasetsService implements Datasets {
   public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
     String id = catalog.find(ref).id();
     DatasetManifest manifest = catalog.manifest(id);
-    List<Feature> features = Optional.ofNullable(manifest.features()).orElse(List.of());
     AskedItems items =
         new AskedItems(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
     try {
-      return new SampleList(
-          id, features.stream().map(Feature::name).toList(), items.at(positions, pictureSide));
+      return new SampleList(id, ItemSampler.columns(manifest), items.at(positions, pictureSide));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);

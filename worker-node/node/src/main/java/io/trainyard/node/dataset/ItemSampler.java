@@ -5,12 +5,14 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.ItemPictureEncoder;
+import io.trainyard.data.series.RecordingSamples;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
@@ -47,22 +50,40 @@ public final class ItemSampler {
   static List<ItemSample> pick(Chunk chunk, DatasetManifest manifest) throws IOException {
     List<ItemSample> samples = new ArrayList<>();
     // Stored chunks are interleaved already.
-    for (int i = 0; i < Math.min(MAX_SAMPLES, chunk.items()); i++) {
+    List<Integer> chosen =
+        manifest.preparation() instanceof SeriesPreparation
+            ? RecordingSamples.choose(
+                IntStream.range(0, chunk.items()).map(chunk::label).toArray(), manifest.classes())
+            : IntStream.range(0, Math.min(MAX_SAMPLES, chunk.items())).boxed().toList();
+    for (int i : chosen) {
       samples.add(sample(chunk, i, manifest));
     }
     return samples;
   }
 
+  /** The names for the values of samples. */
+  public static List<String> columns(DatasetManifest manifest) {
+    return manifest.preparation() instanceof SeriesPreparation series
+        ? series.channelNames()
+        : Optional.ofNullable(manifest.features()).orElse(List.of()).stream()
+            .map(Feature::name)
+            .toList();
+  }
+
   /** One item of a stored chunk for display. */
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
+    String label =
+        labelText(manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.label(index));
+    if (manifest.preparation() instanceof SeriesPreparation series) {
+      return RecordingSamples.of(label, series, chunk.content(index).numbers());
+    }
     ItemSample sample =
         toSample(
             new ItemShape(manifest.itemShape()),
             manifest.numberFormat(),
             Optional.ofNullable(manifest.features()).orElse(List.of()),
-            labelText(
-                manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.label(index)),
+            label,
             chunk.item(index));
     return manifest.preparation() instanceof TablePreparation table && !table.texts().isEmpty()
         ? withTexts(sample, table, chunk.texts(index))

@@ -50,7 +50,8 @@ final class KnownItem {
         plain.texts(),
         origin == null || origin.file().isEmpty() ? null : Words.safe(origin.file()),
         origin == null || origin.line() == 0 ? null : origin.line(),
-        cells.isEmpty() ? null : cells);
+        cells.isEmpty() ? null : cells,
+        plain.recording());
   }
 
   private static String picture(Chunk chunk, int index, DatasetManifest manifest, int side)

@@ -10,12 +10,12 @@ import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.picture.PictureDatasetReader;
 import io.trainyard.data.picture.PictureOptions;
 import io.trainyard.data.picture.folder.TextArchive;
+import io.trainyard.data.series.TableUpload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
-import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.data.table.TextFolderReader;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
@@ -56,20 +56,33 @@ final class UploadParser {
       throws IOException {
     StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
     HoldOut holdOut = HoldOut.of(options);
-    if (!(content instanceof Content.Csv)) {
-      refuseTableSplits(options);
-    }
     if (content instanceof Content.Idx idx) {
+      refuseTableSplits(options);
+      if (options.series().wantsSeries()) {
+        throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");
+      }
       IdxFilePaths files =
           new IdxFilePaths(
               idx.trainImages(), idx.trainLabels(), idx.testImages(), idx.testLabels(), idx.name());
       return IdxDatasetReader.read(files, folder, limits, holdOut);
     }
     if (content instanceof Content.Csv csv) {
-      return TableDatasetReader.read(
-          toUploadFile(csv.table()), toOptionalFile(csv.test()), options, folder, limits, holdOut);
+      return new TableUpload(
+              toUploadFile(csv.table()), toOptionalFile(csv.test()), options, folder, limits)
+          .read();
     }
     Content.Pictures pictures = (Content.Pictures) content;
+    TableUpload tables =
+        new TableUpload(
+            toUploadFile(pictures.archive()),
+            toOptionalFile(pictures.test()),
+            options,
+            folder,
+            limits);
+    if (tables.isArchiveOfRecordings()) {
+      return tables.readRecordings();
+    }
+    refuseTableSplits(options);
     if (TextArchive.hasTexts(toUploadFile(pictures.archive()))) {
       return TextFolderReader.read(
           toUploadFile(pictures.archive()),

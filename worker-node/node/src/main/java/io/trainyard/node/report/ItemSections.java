@@ -88,7 +88,7 @@ final class ItemSections {
         item.actual(),
         item.predicted(),
         probability == null ? "" : " (" + Words.percent(probability, 1) + ")",
-        cells(item.place().item()),
+        Html.of("{}{}", RecordingCurves.of(item.place().item()), cells(item.place().item())),
         similar.isEmpty()
             ? Html.EMPTY
             : Html.of(

@@ -92,7 +92,7 @@ public record ArchivePath(List<String> folders, String file) {
     return PICTURES.contains(ending(name)) ? name.substring(0, name.lastIndexOf('.')) : name;
   }
 
-  private String ending() {
+  String ending() {
     return ending(file);
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.table.file.TableLayout;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,10 +15,18 @@ public final class ListingColumns {
   private final ColumnTypeDetection rules;
 
   public ListingColumns(TableLayout layout, List<ColumnProfile> profiles) {
+    this(layout, profiles, UploadOptions.NONE);
+  }
+
+  /** With what the user said about decimal commas and dates. */
+  public ListingColumns(TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     this.layout = layout;
     this.profiles = profiles;
+    Boolean comma = options.decimalComma();
     this.rules =
-        new ColumnTypeDetection(ColumnDetection.suggestDecimalComma(layout, profiles), null);
+        new ColumnTypeDetection(
+            comma == null ? ColumnDetection.suggestDecimalComma(layout, profiles) : comma,
+            options.dayFirst());
   }
 
   /** The names of the columns with numbers that are neither ids nor constant. */
@@ -40,7 +49,15 @@ public final class ListingColumns {
    * @param kind null for what the cells suggest
    */
   public TableColumn label(String name, @Nullable LabelKind kind) {
-    TableColumn column = column(layout.names().indexOf(name));
+    return label(column(layout.names().indexOf(name)), kind);
+  }
+
+  /** The same for labels that were collected elsewhere. */
+  public static TableColumn label(String name, ColumnProfile labels, @Nullable LabelKind kind) {
+    return label(new ColumnTypeDetection(false, null).understand(0, name, labels, null), kind);
+  }
+
+  private static TableColumn label(TableColumn column, @Nullable LabelKind kind) {
     // Unlike rows, a few pictures are enough for a class.
     boolean repeated = column.profile().values() >= 2L * column.profile().texts().size();
     boolean codes =
@@ -52,7 +69,8 @@ public final class ListingColumns {
     return NumberLabelDetection.asLabel(column, codes ? LabelKind.CLASSES : kind);
   }
 
-  private TableColumn column(int index) {
+  /** A column as numbers, dates or words. */
+  public TableColumn column(int index) {
     return rules.understand(index, layout.names().get(index), profiles.get(index), null);
   }
 }

@@ -100,14 +100,14 @@ public final class TableText implements Closeable {
     return file.origin() != Origin.TEXT;
   }
 
-  Reader reader() throws IOException {
+  public Reader reader() throws IOException {
     InputStream in = Files.newInputStream(file.path());
     in.skipNBytes(encoding.markBytes());
     return new InputStreamReader(in, encoding.charset());
   }
 
   /** The first lines; the last of them may be cut off. */
-  String head() throws IOException {
+  public String head() throws IOException {
     if (head == null) {
       head = readHead();
       if (head.isBlank()) {

@@ -141,7 +141,7 @@ final class JsonSchemas {
     if (type == long.class || type == Long.class) {
       return simple("integer", "int64");
     }
-    if (type == double.class || type == Double.class) {
+    if (type == double.class || type == Double.class || type == Float.class) {
       return simple("number", "double");
     }
     if (type == boolean.class || type == Boolean.class) {

@@ -39,6 +39,14 @@ final class ClassAgreement implements PredictionReceiver {
     this.index = column.isEmpty() ? -1 : find(preparation, columns, column);
   }
 
+  /** For items whose label is their cell at this position. */
+  ClassAgreement(int index, List<String> labels, PredictionReceiver receiver) {
+    this.receiver = receiver;
+    this.classes = new CategoryCells(labels);
+    this.column = "label";
+    this.index = index;
+  }
+
   /** Without names, the column is the same one only in a table of the same width. */
   private static int find(TablePreparation preparation, List<String> columns, String name) {
     if (preparation.header()) {

@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -35,6 +36,9 @@ final class ItemEncoders {
           "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");
     }
     Preparation preparation = preparations.of(provenance);
+    if (preparation instanceof SeriesPreparation series) {
+      return new SeriesItemEncoder(series);
+    }
     return preparation instanceof TablePreparation table
         ? new TableItemEncoder(table)
         : new PictureItemEncoder(shape, (PicturePreparation) preparation);

@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -151,6 +152,9 @@ public final class PredictionService implements Predictor {
   private List<String> predictTable(
       OpenModel open, ItemEncoder encoder, Items.Table table, int top, PredictionReceiver receiver)
       throws IOException {
+    if (encoder.preparation() instanceof SeriesPreparation series) {
+      return new SeriesPredictions(networks, open, series, strict).predict(table, top, receiver);
+    }
     encoder.checkKind(Item.Row.class);
     TablePreparation preparation = (TablePreparation) Objects.requireNonNull(encoder.preparation());
     return new TablePredictions(networks, open, preparation, strict).predict(table, top, receiver);

@@ -1,7 +1,6 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.data.item.Chunk;
@@ -65,12 +64,8 @@ final class TestItemFinder {
       }
       itemsBeforeChunk += chunk.items();
     }
-    List<Feature> features = Optional.ofNullable(manifest.features()).orElse(List.of());
     return new SampleList(
-        model.provenance().datasetId(),
-        features.stream().map(Feature::name).toList(),
-        found,
-        positions);
+        model.provenance().datasetId(), ItemSampler.columns(manifest), found, positions);
   }
 
   private void addFrom(Chunk chunk, Inputs inputs, int predicted, List<ItemSample> found)

@@ -1,0 +1,222 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ZipDirectorySize;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.table.file.TableLimits;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+
+/**
+ * The tables of an untrusted zip archive. Folders tell their splits and classes as they do for
+ * pictures; a pair such as ECG_TRAIN.ts and ECG_TEST.ts has its splits in its names. Not
+ * thread-safe.
+ */
+public final class TableArchive implements Closeable {
+  /** A published set has the same pair in several formats, of which the first one is read. */
+  private static final List<String> ENDINGS =
+      List.of("ts", "tsv", "csv", "txt", "arff", "xlsx", "ods", "parquet", "jsonl", "dat", "data");
+
+  private static final Pattern PAIR = Pattern.compile("(.+)_(TRAIN|TEST)\\.\\w+");
+  private static final int MIN_FILES = 4;
+
+  private final UntrustedZipFile zip;
+  private final PictureLayout layout;
+  private final List<Entry> tables = new ArrayList<>();
+  private final LeftOutFiles others = new LeftOutFiles("file", "files");
+  private boolean pictures;
+
+  private record Entry(ArchivePath path, ZipEntry entry) {
+    int format() {
+      return ENDINGS.indexOf(path.ending());
+    }
+
+    /** The path without the split and the ending; empty unless the file belongs to a pair. */
+    String pair() {
+      Matcher name = PAIR.matcher(path.whole());
+      return name.matches() ? name.group(1) : "";
+    }
+  }
+
+  /** Receives the tables one after the other; the file is deleted afterwards. */
+  @FunctionalInterface
+  public interface Visitor {
+    void visit(DatasetFile file, SplitAndClass place) throws IOException;
+  }
+
+  private TableArchive(UntrustedZipFile zip, Collection<String> knownClasses) {
+    this.zip = zip;
+    this.layout = new PictureLayout(knownClasses);
+  }
+
+  /**
+   * Opens an archive; empty if the file is none, or has fewer than two tables.
+   *
+   * @param knownClasses the classes of the training data, if these are other recordings
+   */
+  public static Optional<TableArchive> open(DatasetFile file, Collection<String> knownClasses)
+      throws IOException {
+    try (InputStream in = Files.newInputStream(file.path())) {
+      // The reader of tables words the fault of a damaged workbook.
+      if (!Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
+          || ZipDirectorySize.of(file.path()).isEmpty()) {
+        return Optional.empty();
+      }
+    }
+    TableArchive archive = new TableArchive(UntrustedZipFile.open(file), knownClasses);
+    boolean kept = false;
+    try {
+      kept = archive.list();
+      return kept ? Optional.of(archive) : Optional.empty();
+    } finally {
+      if (!kept) {
+        archive.close();
+      }
+    }
+  }
+
+  private boolean list() throws IOException {
+    zip.forEach(
+        (path, entry) -> {
+          pictures |= path.hasEnding() && path.isPicture();
+          if (ENDINGS.contains(path.ending())) {
+            tables.add(new Entry(path, entry));
+          } else {
+            others.add(path);
+          }
+        });
+    tables.sort(Comparator.comparing(table -> table.path().whole()));
+    return tables.size() > 1;
+  }
+
+  /** Whether the names of the files show that they are recordings, and no texts or pictures. */
+  public boolean looksLikeRecordings() {
+    if (tables.stream().anyMatch(table -> table.format() == 0 || !table.pair().isEmpty())) {
+      return !pictures || tables.stream().anyMatch(table -> table.format() == 0);
+    }
+    List<ArchivePath> paths =
+        tables.stream().map(Entry::path).filter(path -> !path.ending().equals("txt")).toList();
+    return !pictures
+        && paths.size() >= MIN_FILES
+        && 2 * paths.size() > tables.size()
+        && paths.stream().map(ArchivePath::folders).distinct().count() > 1;
+  }
+
+  /** Chooses the tables to read. Must be called once, before they are visited. */
+  public TableArchive interpret() {
+    Optional<Entry> pair =
+        tables.stream()
+            .filter(table -> !table.pair().isEmpty())
+            .min(
+                Comparator.<Entry>comparingInt(table -> table.pair().length())
+                    .thenComparingInt(Entry::format));
+    if (pair.isPresent()) {
+      keep(one -> one.pair().equals(pair.get().pair()) && one.format() == pair.get().format());
+      return this;
+    }
+    tables.forEach(table -> layout.add(table.path()));
+    layout.interpret();
+    keep(
+        table ->
+            layout.hasClasses()
+                ? layout.find(table.path()).className().isPresent()
+                : !table.path().file().toLowerCase(Locale.ROOT).startsWith("readme"));
+    return this;
+  }
+
+  private void keep(Predicate<Entry> wanted) {
+    tables.stream().filter(wanted.negate()).forEach(table -> others.add(table.path()));
+    tables.removeIf(wanted.negate());
+  }
+
+  public int size() {
+    return tables.size();
+  }
+
+  /** A sentence about the files that are not read, if there are any. */
+  public Optional<String> note() {
+    return others.count() == 0
+        ? Optional.empty()
+        : Optional.of(ImportNote.FILES_NOT_READ.sentence(others.count(), others.first()));
+  }
+
+  /** Unpacks each table into the folder. */
+  public void forEach(Path folder, Visitor visitor) throws IOException {
+    long room = TableLimits.MAX_UNPACKED_BYTES;
+    Path copy = Files.createTempFile(folder, "recording-", ".staged");
+    try {
+      for (Entry table : tables) {
+        room -= unpack(table, copy, room);
+        visitor.visit(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
+      }
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+  }
+
+  private long unpack(Entry table, Path copy, long room) throws IOException {
+    try (InputStream in = zip.open(table.entry());
+        OutputStream out = Files.newOutputStream(copy)) {
+      byte[] buffer = new byte[1 << 14];
+      long bytes = 0;
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        bytes += read;
+        if (bytes > room) {
+          throw DatasetErrors.invalidFile(
+              "%s unpacks to more than the limit of %d MB."
+                  .formatted(zip.file().name(), TableLimits.MAX_UNPACKED_BYTES >> 20));
+        }
+        out.write(buffer, 0, read);
+      }
+      return bytes;
+    } catch (ZipException | EOFException e) {
+      throw DatasetErrors.invalidFile(zip.file().name() + " is damaged or cut off.", e)
+          .withReason(ReasonCode.FILE_DAMAGED, zip.file().name());
+    }
+  }
+
+  private SplitAndClass placeOf(Entry table) {
+    SplitAndClass place = layout.find(table.path());
+    if (place.className().isPresent() || place.split() != TargetSplit.TRAINING) {
+      return place;
+    }
+    // Names such as test_01.csv count the trials of an experiment.
+    boolean named =
+        tables.size() <= TargetSplit.values().length
+            && tables.stream().anyMatch(one -> splitOf(one).equals(Optional.of(place.split())));
+    return named
+        ? new SplitAndClass(splitOf(table).orElse(place.split()), Optional.empty())
+        : place;
+  }
+
+  private static Optional<TargetSplit> splitOf(Entry table) {
+    Matcher pair = PAIR.matcher(table.path().file());
+    return SplitName.of(pair.matches() ? pair.group(2) : table.path().file());
+  }
+
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.data.series;
+
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.picture.folder.SplitAndClass;
+import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about a file of recordings before it is read.
+ *
+ * @param folder for what is unpacked
+ * @param model null unless the recordings are to be predicted
+ * @param classes those of the training data, if these are other recordings
+ * @param place what its folder tells
+ * @param oneOfMany whether the file is one of many in an archive
+ */
+record Reading(
+    UploadOptions options,
+    Path folder,
+    @Nullable SeriesPreparation model,
+    List<String> classes,
+    SplitAndClass place,
+    boolean oneOfMany) {
+  private static final Pattern PERSON =
+      Pattern.compile(
+          "(?i)(?<![a-z])(subject|subj|patient|participant|person|user|proband)[-_ ]?0*(\\d+)");
+
+  static Reading of(
+      UploadOptions options, Path folder, @Nullable SeriesPreparation model, List<String> classes) {
+    SplitAndClass nothing = new SplitAndClass(TargetSplit.TRAINING, Optional.empty());
+    return new Reading(options, folder, model, classes, nothing, false);
+  }
+
+  /** For the file of a test set. */
+  Reading tested() {
+    return in(new SplitAndClass(TargetSplit.TEST, Optional.empty()), false);
+  }
+
+  /** For a file in this one. */
+  Reading in(SplitAndClass inner, boolean many) {
+    TargetSplit split = place.split() == TargetSplit.TEST ? place.split() : inner.split();
+    return new Reading(
+        options, folder, model, classes, new SplitAndClass(split, inner.className()), many);
+  }
+
+  /** Whether the file must have a column of labels. */
+  boolean needsLabels() {
+    return model == null && place.className().isEmpty();
+  }
+
+  boolean findsGroups() {
+    return options.group() == null && options.split() != SplitKind.RANDOM;
+  }
+
+  /** The person in a path such as walk/subject07_2.csv; empty if there is none. */
+  String personOf(String file) {
+    Matcher person = PERSON.matcher(file);
+    return oneOfMany && findsGroups() && person.find()
+        ? person.group(1).toLowerCase(Locale.ROOT) + " " + person.group(2)
+        : "";
+  }
+}

@@ -1,0 +1,142 @@
+package io.trainyard.data.series;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.split.SplitChoice;
+import io.trainyard.data.staging.Arrangement;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItems;
+import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.table.StagedNumberLabels;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads recordings in any form as a dataset. The files are read twice, first to plan the items and
+ * then to stage them. Blocking; not thread-safe.
+ */
+public final class SeriesDatasetReader {
+  private final ItemStaging staging;
+  private final Survey.Plan plan;
+  private final RecordingStaging recordings;
+
+  private SeriesDatasetReader(ItemStaging staging, Survey.Plan plan) {
+    this.staging = staging;
+    this.plan = plan;
+    this.recordings = new RecordingStaging(plan, staging);
+  }
+
+  /**
+   * Reads a table, a .ts file, or an archive of these.
+   *
+   * @param folder where the items are staged until the returned dataset is closed
+   * @param holdOut which recordings become test items if the files have no test set
+   * @throws TrainyardException INVALID_DATASET if the data is rejected as a whole
+   */
+  public static ParsedDataset read(
+      DatasetFile file,
+      Optional<DatasetFile> test,
+      UploadOptions options,
+      Path folder,
+      StagingLimits limits,
+      HoldOut holdOut)
+      throws IOException {
+    try (TrackFile tracks = TrackFile.open(file, Reading.of(options, folder, null, List.of()))) {
+      Survey survey = new Survey(options);
+      tracks.read(survey);
+      Reading tested = Reading.of(options, folder, null, survey.classes()).tested();
+      return stage(
+          tracks,
+          survey.plan(file.name()),
+          test,
+          tested,
+          ItemStaging.open(folder, limits, holdOut));
+    }
+  }
+
+  /** The second reading. Closes the staging if it fails. */
+  static ParsedDataset stage(
+      TrackFile tracks,
+      Survey.Plan plan,
+      Optional<DatasetFile> test,
+      Reading tested,
+      ItemStaging staging)
+      throws IOException {
+    try {
+      staging.classes().mergeSimilar(tested.options().mergesClasses());
+      SeriesDatasetReader reader = new SeriesDatasetReader(staging, plan);
+      tracks.read(reader.recordings);
+      if (test.isPresent()) {
+        try (TrackFile others = TrackFile.open(test.get(), tested)) {
+          others.read(reader.recordings);
+        }
+      }
+      return reader.toDataset();
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+
+  private ParsedDataset toDataset() throws IOException {
+    List<String> warnings = new ArrayList<>(recordings.warnings());
+    DatasetFaults faults = recordings.faults();
+    boolean number = plan.numbers().isPresent();
+    if (number) {
+      DatasetCheck.checkNumbers(staging, faults);
+    } else {
+      warnings.addAll(DatasetCheck.check(staging, faults));
+    }
+    int bytes = recordings.itemBytes();
+    SplitChoice choice = new SplitChoice(staging.pool(bytes, number), staging.holdOut());
+    Arrangement arrangement =
+        recordings.groups().arrange(staging, choice, recordings.originColumns());
+    SeriesPreparation preparation = preparation(arrangement.splits(), warnings);
+    SeriesItems training = new SeriesItems(staging.trainingItems(bytes), preparation);
+    return new ParsedDataset(
+        DatasetManifest.SERIES_CLASSIFICATION,
+        training,
+        staging.validationItems(bytes).map(items -> new SeriesItems(items, preparation)),
+        staging.testItems(bytes).map(items -> new SeriesItems(items, preparation)),
+        choice.previewBalance(arrangement.splits()),
+        List.of(),
+        RecordingSamples.pick(training, choice.pool().classes()),
+        faults.count(),
+        faults.first(),
+        warnings,
+        preparation,
+        List.of(),
+        arrangement,
+        staging::close);
+  }
+
+  private SeriesPreparation preparation(SplitAssignment splits, List<String> warnings)
+      throws IOException {
+    int bytes = recordings.itemBytes();
+    StagedItems training = staging.trainingItems(bytes);
+    NumberLabel number = null;
+    if (plan.numbers().isPresent()) {
+      String name = Labels.nameIn(plan.source());
+      number =
+          StagedNumberLabels.fit(
+              name, training, splits, staging.validationItems(bytes), staging.testItems(bytes));
+      warnings.addAll(StagedNumberLabels.warnings(name, number));
+    }
+    return new SeriesPreparation(
+        SeriesItems.scales(training, splits, plan.channels(), plan.steps()),
+        plan.steps(),
+        plan.source(),
+        number);
+  }
+}

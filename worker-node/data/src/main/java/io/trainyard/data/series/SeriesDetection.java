@@ -1,0 +1,116 @@
+package io.trainyard.data.series;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.column.TableColumn;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Judges by its columns and first rows whether a table has recordings. */
+record SeriesDetection(TableHead head, ColumnRoles roles) {
+  private static final int MIN_STEPS = 16;
+  private static final int FEW_NUMBERS = 5;
+  private static final double ORDERED = 0.9;
+
+  /** For independent numbers, the squared difference of neighbours is twice their variance. */
+  private static final double SMOOTH = 1;
+
+  private static final Pattern PUBLISHED = Pattern.compile(".+_(TRAIN|TEST)(\\.\\w+)*");
+  private static final Pattern STEP_STEM = Pattern.compile("(?i)t|time|step|sample");
+
+  /** Throws INVALID_DATASET for a table of times and one number. */
+  static void refuseForecast(TableHead head) {
+    List<TableColumn> columns =
+        head.columns().stream()
+            .filter(column -> head.distinct(column) > 1)
+            .filter(
+                column ->
+                    !head.header()
+                        || !head.table().layout().unnamed().get(column.index())
+                        || column.use() == ColumnUse.DATE)
+            .toList();
+    for (int i = 0; columns.size() == 2 && i < 2; i++) {
+      TableColumn time = columns.get(i);
+      TableColumn number = columns.get(1 - i);
+      boolean named =
+          RoleNames.isTime(time.name())
+              || time.name().matches("(?i)year|month|ds|jahr|monat")
+              || (head.counts(time)
+                  && head.cells(time).allMatch(cell -> cell.matches("(1[5-9]|20)\\d\\d")));
+      if ((time.use() == ColumnUse.DATE
+              || (named && time.use() == ColumnUse.NUMBER && head.isOrdered(time, 1)))
+          && number.use() == ColumnUse.NUMBER
+          && !RoleNames.isLabel(number.name())
+          && head.distinct(number) > FEW_NUMBERS) {
+        throw DatasetErrors.invalidFile(
+                "%s has times and one number, %s: predicting its next values is a forecast, which Trainyard does not do yet."
+                    .formatted(head.table().text().name(), number.name()))
+            .withReason(ReasonCode.FORECAST, head.table().text().name(), number.name());
+      }
+    }
+  }
+
+  /** Whether it is worth reading all rows to see if they are the steps of recordings. */
+  boolean mayHaveSteps() {
+    TableColumn label = roles.label();
+    return !roles.wide()
+        && label != null
+        && !roles.times().isEmpty()
+        && !roles.values().isEmpty()
+        && roles.words().isEmpty()
+        && StepRows.fits(head.table(), roles)
+        && (!roles.ids().isEmpty()
+            || (head.meanRun(label) >= MIN_STEPS && head.isOrdered(roles.times().get(0), ORDERED)));
+  }
+
+  /** Whether the plan for such a table leaves no doubt. */
+  static boolean isClear(Survey.Plan plan) {
+    return plan.source().windows() == null
+        ? plan.usualRun() >= MIN_STEPS && plan.tracks() >= DatasetCheck.MIN_ITEMS_WITHOUT_TEST
+        : plan.usualRun() >= 2 * MIN_STEPS
+            && plan.numbers().isEmpty()
+            && plan.allSteps() >= 30L * plan.steps() / 2;
+  }
+
+  /** Whether it is a file of the UCR archive. */
+  boolean isPublished() {
+    return !head.header()
+        && roles.wide()
+        && roles.label() != null
+        && roles.words().isEmpty()
+        && PUBLISHED.matcher(head.table().text().name()).matches();
+  }
+
+  /** Whether each row looks like a recording: many columns, of which neighbours are alike. */
+  boolean looksWide() {
+    List<TableColumn> values = roles.values();
+    if (!roles.wide() || values.size() < MIN_STEPS) {
+      return false;
+    }
+    String stem = RoleNames.stem(values.get(values.size() / 2).name());
+    if (stem == null || stem.toLowerCase(Locale.ROOT).startsWith("pix")) {
+      return false;
+    }
+    return STEP_STEM.matcher(stem).matches()
+        || 2 * head.rows().stream().filter(this::isSmooth).count() > head.rows().size();
+  }
+
+  private boolean isSmooth(List<String> row) {
+    double[] values =
+        roles.values().stream()
+            .mapToDouble(column -> TableHead.parser(column).parse(row.get(column.index())))
+            .filter(Double::isFinite)
+            .toArray();
+    double mean = Arrays.stream(values).average().orElse(0);
+    double spread = Arrays.stream(values).map(value -> Math.pow(value - mean, 2)).sum();
+    return IntStream.range(1, values.length)
+            .mapToDouble(i -> Math.pow(values[i] - values[i - 1], 2))
+            .sum()
+        < SMOOTH * spread;
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.data.series;
+
+import io.trainyard.data.picture.folder.TableArchive;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.file.LayoutDetection;
+import io.trainyard.data.table.file.TableText;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A file of recordings in any form, which can be read several times. Not thread-safe. */
+sealed interface TrackFile extends Closeable permits TsFile, TableTracks, ArchiveTracks {
+  void read(TrackSink sink) throws IOException;
+
+  static TrackFile open(DatasetFile file, Reading reading) throws IOException {
+    Optional<TableArchive> archive = TableArchive.open(file, reading.classes());
+    return archive.isPresent() ? new ArchiveTracks(archive.get(), reading) : single(file, reading);
+  }
+
+  /**
+   * A short first recording is no header, and times are one if a name such as label is among them.
+   */
+  private static boolean isHeader(List<String> first, boolean detected) {
+    long decimals =
+        first.stream().filter(cell -> cell.matches("-?\\d*[.,]\\d+([eE][-+]?\\d+)?")).count();
+    return 2 * decimals > first.size() ? first.stream().anyMatch(RoleNames::isLabel) : detected;
+  }
+
+  /** Opens a file that is no archive of several. */
+  static TrackFile single(DatasetFile file, Reading reading) throws IOException {
+    TableText text = TableText.open(file, reading.folder());
+    try {
+      if (TsFile.startsLike(text.head())) {
+        return new TsFile(text, reading);
+      }
+      String delimiter = reading.options().delimiter();
+      Boolean header = reading.options().header();
+      if (header == null) {
+        header = LayoutDetection.detect(text, delimiter, TrackFile::isHeader).header();
+      }
+      return new TableTracks(ProfiledTable.of(text, delimiter, header), reading);
+    } catch (IOException | RuntimeException e) {
+      text.close();
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.trainyard.node.master.predict;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.series.NewRecordings;
+import io.trainyard.node.service.Predictor.Item;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts recordings that are sent as lists of values, for one request. */
+final class SeriesItemEncoder implements ItemEncoder {
+  private static final int SHOWN_CHANNELS = 10;
+
+  private final SeriesPreparation preparation;
+  private final NewRecordings recordings;
+
+  SeriesItemEncoder(SeriesPreparation preparation) {
+    this.preparation = preparation;
+    this.recordings = new NewRecordings(preparation);
+  }
+
+  static EncodedItem encode(NewRecordings.Found recording) {
+    return new EncodedItem(ItemContent.of(recording.item().get()), null, recording.notes());
+  }
+
+  @Override
+  public SeriesPreparation preparation() {
+    return preparation;
+  }
+
+  @Override
+  public void checkKind(Class<? extends Item> kind) {
+    if (kind != Item.Values.class) {
+      throw refused("This model was trained on recordings. Send a file of them, or as \"item\"");
+    }
+  }
+
+  @Override
+  public EncodedItem encode(Item item) {
+    List<@Nullable Object> values = ((Item.Values) item).values();
+    int count = preparation.channels().size();
+    if (values.size() % count != 0
+        || values.stream().anyMatch(value -> value != null && !(value instanceof Number))) {
+      throw refused("This model needs");
+    }
+    int steps = values.size() / count;
+    double[][] channels = new double[count][steps];
+    for (int i = 0; i < values.size(); i++) {
+      channels[i / steps][i % steps] =
+          values.get(i) instanceof Number number ? number.doubleValue() : Double.NaN;
+    }
+    return encode(recordings.of(channels));
+  }
+
+  private TrainyardException refused(String start) {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_ITEM,
+        "item",
+        "%s a list of numbers for each channel: %s."
+            .formatted(start, Words.some(preparation.channelNames(), SHOWN_CHANNELS)));
+  }
+
+  @Override
+  public List<String> notes() {
+    return recordings.notes();
+  }
+}
