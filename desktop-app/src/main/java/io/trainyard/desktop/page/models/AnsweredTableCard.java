@@ -123,7 +123,12 @@ final class AnsweredTableCard {
   private void show(AnsweredTable table, ModelDetails details, Path source) {
     answers = table.file();
     summary.setText(summary(table));
-    List<String> sentences = table.notes().stream().map(new ImportNoteTexts(texts)::of).toList();
+    List<String> sentences =
+        table.notes().stream()
+            // The summary has this count, in the language of the window.
+            .filter(note -> !note.endsWith(" unlike the training data."))
+            .map(new ImportNoteTexts(texts)::of)
+            .toList();
     notes.setText(
         String.join("\n", sentences.subList(0, Math.min(MAX_NOTES, sentences.size())))
             + (sentences.size() > MAX_NOTES ? " …" : ""));

@@ -113,18 +113,22 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     double widest =
         pictures.stream()
             .limit(MEASURED)
-            .flatMap(
-                one ->
-                    Stream.of(
-                        answer(one, texts),
-                        second(one, texts),
-                        String.valueOf(one.file().getFileName())))
+            .flatMap(one -> captions(one, texts))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .limit(LONGEST)
             .mapToDouble(caption -> width(caption, font))
             .max()
             .orElse(0);
     return PICTURE_SIZE + AROUND_PICTURE + Math.min(MAX_CAPTION_WIDTH, widest);
+  }
+
+  /** An error is a sentence, which may take several lines. */
+  private static Stream<String> captions(ClassifiedPicture one, Translations texts) {
+    String second = second(one, texts);
+    return Stream.of(
+        answer(one, texts),
+        one.error() == null ? second : second.substring(0, second.length() / 2),
+        String.valueOf(one.file().getFileName()));
   }
 
   private static double width(String caption, Font font) {

@@ -84,6 +84,7 @@ final class ClassifiedPicturesCard {
 
     viewModel.pictures().addListener((Observable change) -> showClasses());
     viewModel.error().addListener((o, before, now) -> showSummary());
+    viewModel.running().addListener((o, before, now) -> showSummary());
     shown.addListener((Observable change) -> showSummary());
     showClasses();
   }
@@ -170,6 +171,9 @@ final class ClassifiedPicturesCard {
 
   private void showSummary() {
     String error = viewModel.error().get();
-    summary.setText(error.isEmpty() ? texts.get("models.leastCertain", shown.size()) : error);
+    boolean waiting = viewModel.running().get() && viewModel.pictures().isEmpty();
+    String count =
+        waiting ? texts.get("models.asking") : texts.get("models.leastCertain", shown.size());
+    summary.setText(error.isEmpty() ? count : error);
   }
 }

@@ -31,6 +31,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 /** Lists models, and lets the user try the selected ones. */
 public final class ModelsPage implements Page {
   private static final int UPDATES_PER_REFRESH = 5;
+  private static final int UPDATES_PER_NEW_AGES = 30;
 
   private final PageContext context;
   private final Translations texts;
@@ -134,6 +135,9 @@ public final class ModelsPage implements Page {
   /** Called about once a second. Reloads the models on every fifth call. */
   private void clusterChanged(ClusterSnapshot snapshot) {
     viewModel.clusterChanged(snapshot);
+    if (updates % UPDATES_PER_NEW_AGES == 0) {
+      table.refresh();
+    }
     if (updates++ % UPDATES_PER_REFRESH == 0) {
       viewModel.refresh();
     }

@@ -80,7 +80,15 @@ final class RowField {
     box.setAccessibleText(name);
     box.textProperty().addListener((o, before, now) -> onChange.run());
     box.addEventFilter(KeyEvent.KEY_PRESSED, event -> leaveOnTab(box, event));
+    box.focusedProperty().addListener((o, before, now) -> selectExample(box));
     this.control = box;
+  }
+
+  /** Typing then replaces the example. */
+  private void selectExample(TextArea box) {
+    if (box.isFocused() && box.getText().equals(example)) {
+      box.selectAll();
+    }
   }
 
   /** A text area keeps the Tab key for itself, and passes the focus on only with Ctrl. */

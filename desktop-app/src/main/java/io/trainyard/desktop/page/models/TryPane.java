@@ -175,7 +175,13 @@ public final class TryPane extends HBox implements AutoCloseable {
             .or(() -> tried.inputs().get().map(inputs -> List.of(input(inputs.kind()), cards)))
             .orElse(List.of(cards));
     if (!getChildren().equals(parts)) {
+      // The focus of a removed control would go to the first one of the window.
+      boolean hadFocus = KeyboardFocus.isWithin(this);
       getChildren().setAll(parts);
+      if (hadFocus) {
+        applyCss();
+        focusInput();
+      }
     }
   }
 
