@@ -1,28 +1,18 @@
 package io.trainyard.cli;
 
 import io.trainyard.cli.text.Table;
-import io.trainyard.client.ClientConfig;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.localcluster.home.TrainyardHome;
-import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The computers of the cluster with their workers. */
 record ComputersView(List<Entry> computers) {
-  private static final Logger LOG = LoggerFactory.getLogger(ComputersView.class);
 
   /**
    * One computer.
@@ -55,18 +45,6 @@ record ComputersView(List<Entry> computers) {
       }
     }
     return new ComputersView(List.copyOf(computers.values()));
-  }
-
-  /** Asks the master. Empty if it does not answer. */
-  static Optional<ComputersView> fetch(URI master, TrainyardHome home) throws IOException {
-    try {
-      ClientConfig config = ClientConfig.of(List.of(master), home.token().secret());
-      return Optional.of(
-          of(TrainyardClient.ofOwnCluster(config, home.tokenFile()).cluster().workers()));
-    } catch (TrainyardException e) {
-      LOG.atDebug().setCause(e).log("the master does not list its workers");
-      return Optional.empty();
-    }
   }
 
   Table table() {

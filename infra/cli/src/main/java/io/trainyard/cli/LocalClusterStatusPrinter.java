@@ -4,14 +4,22 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Prints the status of the local cluster and of its services. */
 final class LocalClusterStatusPrinter {
   private static final double GIGABYTE = 1e9;
+  private static final String READY = "ready";
 
   private final Console console;
+  private final Function<ServiceStatus, String> states;
 
   LocalClusterStatusPrinter(Console console) {
+    this(console, service -> service.state().name());
+  }
+
+  LocalClusterStatusPrinter(Console console, Function<ServiceStatus, String> states) {
+    this.states = states;
     this.console = console;
   }
 
@@ -19,7 +27,10 @@ final class LocalClusterStatusPrinter {
    * @param found whether the cluster ran before this command
    */
   void print(LocalClusterStatus status, boolean found) {
-    String state = found ? "running" : "ready";
+    print(status, found ? "running" : READY);
+  }
+
+  void print(LocalClusterStatus status, String state) {
     String memory = memoryText(status.totalMemory());
     console.print(
         status.topology().equals(Topology.joined(0).name())
@@ -27,7 +38,7 @@ final class LocalClusterStatusPrinter {
                 .formatted(state, memory)
             : "The %s local cluster is %s: %s, %s of memory."
                 .formatted(status.topology(), state, copiesText(status), memory));
-    if (status.movedAside() != null && !found) {
+    if (status.movedAside() != null && state.equals(READY)) {
       console.print(
           "Data of an incompatible configuration was moved to " + status.movedAside() + ".");
     }
@@ -41,7 +52,7 @@ final class LocalClusterStatusPrinter {
                   Locale.ROOT,
                   "  %-12s %-10s %-8s %-30s %8s %s",
                   service.name(),
-                  service.state(),
+                  states.apply(service),
                   service.pid() == null ? "-" : "pid " + service.pid(),
                   service.address(),
                   memoryText(status.memory().getOrDefault(service.name(), 0L)),

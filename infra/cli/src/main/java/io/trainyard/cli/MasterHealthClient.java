@@ -50,11 +50,15 @@ final class MasterHealthClient {
 
   /** The unhealthy dependencies; empty if the cluster is UP. */
   static List<String> describe(Health health) {
-    if (health.status() == Health.State.UP) {
+    return describe(health.status(), health.dependencies());
+  }
+
+  static List<String> describe(Health.State state, List<Health.Dependency> checks) {
+    if (state == Health.State.UP) {
       return List.of();
     }
-    List<String> lines = new ArrayList<>(List.of("The cluster is " + health.status() + ":"));
-    health.dependencies().stream()
+    List<String> lines = new ArrayList<>(List.of("The cluster is " + state + ":"));
+    checks.stream()
         .filter(dependency -> dependency.why() != null)
         .forEach(d -> lines.add("  " + d.name() + ": " + d.why()));
     return lines;

@@ -4,6 +4,7 @@ import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.text.Style;
 import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.compose.ComposeContainer;
@@ -57,21 +58,33 @@ public final class StatusCommand implements Callable<Integer> {
                 .currentRuns(status.get().services());
     Optional<URI> master = status.flatMap(StatusCommand::master);
     Optional<Health> health = master.flatMap(MasterHealthClient::fetch);
+    Optional<MasterReport> report =
+        health.isEmpty() ? Optional.empty() : MasterReport.fetch(master.get(), home);
     Optional<ComputersView> computers =
-        health.isEmpty() ? Optional.empty() : ComputersView.fetch(master.get(), home);
+        report.map(known -> ComputersView.of(new WorkerList(known.cluster().workers())));
     if (json) {
       console.print(
           Json.text(
               ClusterStatusJson.of(status, runs).withHealth(health).withComputers(computers)));
+    } else if (report.isPresent()) {
+      print(status.orElseThrow(), report.get());
+      computers.ifPresent(this::print);
+      report.get().problems().forEach(console::print);
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
-      computers.ifPresent(this::print);
       print(health);
     } else {
       console.print("The local cluster is not running; start it with `trainyard up`.");
     }
     return status.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  private void print(LocalClusterStatus status, MasterReport report) {
+    boolean well = report.cluster().overallState() == Health.State.UP;
+    new LocalClusterStatusPrinter(console, service -> report.state(status, service))
+        .print(status, well ? "running" : "running with problems");
+    report.activities().forEach(console::print);
   }
 
   /** Prints the computers if there are several. */

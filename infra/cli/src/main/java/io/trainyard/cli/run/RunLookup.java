@@ -6,9 +6,13 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the run that a user names by its id, {@code last}, its name or the first characters of its
@@ -44,6 +48,17 @@ public final class RunLookup {
         .map(reference -> find(client, reference).runId())
         .distinct()
         .toList();
+  }
+
+  /** The names of the runs that are on workers, by id. A run without a name has its id. */
+  public static Map<String, String> namesOnWorkers(TrainyardClient client) {
+    return Stream.of(RunState.STARTING, RunState.RUNNING, RunState.PAUSING)
+        .flatMap(state -> client.runs().list(RunQuery.all(SEARCH_LIMIT).in(state)).runs().stream())
+        .collect(
+            Collectors.toMap(
+                RunView::runId,
+                run -> Objects.requireNonNullElse(run.name(), run.runId()),
+                (first, again) -> again));
   }
 
   /** The run that the reference names; the runs must be sorted from new to old. */

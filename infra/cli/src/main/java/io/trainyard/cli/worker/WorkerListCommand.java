@@ -2,12 +2,15 @@ package io.trainyard.cli.worker;
 
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunProgress;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -35,14 +38,19 @@ public final class WorkerListCommand extends ClusterCommand {
 
   private Table table(WorkerList workers) {
     TimeFormat timeFormat = new TimeFormat(context.clock());
-    Table table = new Table("WORKER", "STATE", ">FREE", "RUN", ">ITEMS/S", "ADDRESS", "HEARTBEAT");
+    Map<String, String> names = json ? Map.of() : RunLookup.namesOnWorkers(context.client());
+    Table table =
+        new Table("WORKER", "STATE", ">FREE", "RUN", "~NAME", ">ITEMS/S", "ADDRESS", "HEARTBEAT");
     for (WorkerView worker : workers.workers()) {
-      RunProgress run = worker.run();
+      // What a lost worker did last is over.
+      RunProgress run = worker.isUp() ? worker.run() : null;
       table.row(
           worker.workerId(),
           worker.status(),
           worker.freeSlots() + " of " + worker.slots(),
           run == null ? helpedRun(worker) : run.runId(),
+          names.getOrDefault(
+              run == null ? Objects.toString(worker.helpedRunId(), "") : run.runId(), ""),
           speed(run),
           worker.address().replaceFirst("^http://", ""),
           worker.lastSeen() == null ? "" : timeFormat.ago(worker.lastSeen()));

@@ -1,9 +1,11 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.cluster.Health;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,5 +40,16 @@ public record LocalClusterStatus(
   /** The bytes of all processes. Counts shared pages once for each process. */
   public long totalMemory() {
     return memory.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /**
+   * What the master says of a service with a running process that does not serve. The supervisor
+   * notices it later. If only some of several processes serve, the master does not say which.
+   */
+  public Optional<Health.State> faultOf(ServiceStatus service, Health.Dependency check) {
+    boolean alone = services.stream().filter(other -> other.kind() == service.kind()).count() == 1;
+    return Optional.of(check.status())
+        .filter(state -> service.isUp())
+        .filter(state -> state == Health.State.DOWN || (alone && state != Health.State.UP));
   }
 }

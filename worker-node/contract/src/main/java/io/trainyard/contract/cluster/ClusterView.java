@@ -21,4 +21,33 @@ public record ClusterView(
     workers = List.copyOf(workers);
     kafka = List.copyOf(kafka);
   }
+
+  /** The state to show. Unlike {@code status}, it counts a lost worker as a problem. */
+  public Health.State overallState() {
+    return health.status() == Health.State.UP && !lostWorkers().isEmpty()
+        ? Health.State.DEGRADED
+        : health.status();
+  }
+
+  /** Heartbeats travel through Kafka: without it, a silent worker may be well. */
+  public boolean knowsWorkers() {
+    return health.dependencies().stream()
+        .noneMatch(one -> one.name().equals("kafka") && one.status() == Health.State.DOWN);
+  }
+
+  /** The ids of the workers that are known to be lost. */
+  public List<String> lostWorkers() {
+    return workers.stream()
+        .filter(worker -> !worker.isUp() && knowsWorkers())
+        .map(WorkerView::workerId)
+        .toList();
+  }
+
+  /** The checks that have found a problem, except what only follows from another one. */
+  public List<Health.Dependency> problems() {
+    return health.dependencies().stream()
+        .filter(one -> one.status() != Health.State.UP)
+        .filter(one -> knowsWorkers() || !one.name().equals("workers"))
+        .toList();
+  }
 }

@@ -12,7 +12,23 @@ public final class RunNames {
 
   private static final Pattern NUMBERED = Pattern.compile("(.*)-(\\d{1,6})");
 
+  /** Also leaves space for the number of a trial. */
+  private static final int MAX_SEARCH_STEM = 48;
+
+  private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( \\d+)?");
+
   private RunNames() {}
+
+  /** The next name for a search, such as {@code titanic-search-2}; its trials add their numbers. */
+  public static String ofSearch(String dataset, Stream<String> names) {
+    return next(
+        dataset.substring(0, Math.min(MAX_SEARCH_STEM, dataset.length())) + "-search", 1, names);
+  }
+
+  /** Whether {@link #ofSearch} may have made this name of a search or a trial. */
+  public static boolean isOfSearch(String name) {
+    return OF_SEARCH.matcher(name).matches();
+  }
 
   /**
    * The next name for a dataset and a model type.
@@ -32,7 +48,7 @@ public final class RunNames {
   /** Whether {@link #next} may have made this name for a run of this type. */
   public static boolean isGenerated(String name, ModelType model) {
     Matcher numbered = NUMBERED.matcher(name);
-    return numbered.matches() && numbered.group(1).endsWith(ending(model));
+    return isOfSearch(name) || (numbered.matches() && numbered.group(1).endsWith(ending(model)));
   }
 
   private static String ending(ModelType model) {

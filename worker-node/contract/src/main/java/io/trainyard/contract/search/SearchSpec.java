@@ -40,4 +40,8 @@ public record SearchSpec(
             .get(HyperparameterCatalog.LEARNING_RATE.key());
     return varied == null ? run.hyperparameters().learningRate() : varied.highest();
   }
+
+  public SearchSpec withName(String name) {
+    return new SearchSpec(method, space, runs, minutes, run.withName(name), datasetId, priority);
+  }
 }

@@ -31,6 +31,7 @@ public sealed interface Heartbeat {
    * @param withoutJournal whether the worker cannot read the journal at present
    * @param leaving true in the last heartbeat before an orderly shutdown, else omitted
    * @param computer on which the worker runs; null from workers that do not know its name
+   * @param helpedRunId the run of another worker for which it works at present
    */
   record OfWorker(
       Owner owner,
@@ -45,12 +46,45 @@ public sealed interface Heartbeat {
       boolean withoutJournal,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean leaving,
       Instant at,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Computer computer)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Computer computer,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String helpedRunId)
       implements Heartbeat {
     public OfWorker {
       partitions = List.copyOf(partitions);
       runs = List.copyOf(runs);
       claims = List.copyOf(claims);
+    }
+
+    /** The heartbeat of a worker that helps no other. */
+    public OfWorker(
+        Owner owner,
+        long foldedOffset,
+        String address,
+        String device,
+        int slots,
+        int freeSlots,
+        List<Integer> partitions,
+        List<RunProgress> runs,
+        List<String> claims,
+        boolean withoutJournal,
+        @Nullable Boolean leaving,
+        Instant at,
+        @Nullable Computer computer) {
+      this(
+          owner,
+          foldedOffset,
+          address,
+          device,
+          slots,
+          freeSlots,
+          partitions,
+          runs,
+          claims,
+          withoutJournal,
+          leaving,
+          at,
+          computer,
+          null);
     }
 
     /** A heartbeat that does not name the computer. */
@@ -98,7 +132,8 @@ public sealed interface Heartbeat {
           withoutJournal,
           leaving,
           at,
-          where);
+          where,
+          helpedRunId);
     }
   }
 

@@ -65,4 +65,11 @@ public final class CurrentHelp {
   public boolean isActive() {
     return session != null;
   }
+
+  /** Empty while the help is only offered. */
+  public Optional<String> helpedRun() {
+    return Optional.ofNullable(session)
+        .filter(HelperSession::isWorking)
+        .map(one -> one.runToHelp().runId());
+  }
 }

@@ -29,6 +29,9 @@ public final class HelperSession implements Runnable {
 
   private static final long ANSWER_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
+  /** Bridges the pauses between the jobs of a run. */
+  private static final long WORK_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
+
   private final RunToHelp run;
   private final String workerId;
   private final WorkerExchange exchange;
@@ -38,8 +41,9 @@ public final class HelperSession implements Runnable {
   private final ExchangeKeys keys;
   private long waitingSince;
   private volatile boolean stopped;
+  private volatile @Nullable Long lastWork;
   private long lastOffer;
-  private @Nullable HelperTraining training;
+  private volatile @Nullable HelperTraining training;
   private @Nullable NetworkState buffer;
 
   public HelperSession(
@@ -73,7 +77,7 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
-        if (training == null && jobs.workOffJobs(() -> stopped)) {
+        if (training == null && jobs.workOffJobs(this::workStep)) {
           waitingSince = nanoTime.getAsLong();
         }
         offerHelp();
@@ -92,7 +96,7 @@ public final class HelperSession implements Runnable {
       LOG.atWarn()
           .addKeyValue("runId", run.runId())
           .setCause(e)
-          .log("this worker cannot help with a run");
+          .log("{} cannot help with this run", workerId);
       leave();
     } finally {
       close();
@@ -135,8 +139,26 @@ public final class HelperSession implements Runnable {
   }
 
   private void prepare(int window) {
-    training = trainings.load(run, window, () -> stopped);
-    LOG.atInfo().addKeyValue("runId", run.runId()).log("this worker helps with a run");
+    training = trainings.load(run, window, this::workStep);
+  }
+
+  /** Notes that this worker does something for the run, and returns whether it should stop. */
+  private boolean workStep() {
+    if (lastWork == null) {
+      LOG.atInfo()
+          .addKeyValue("runId", run.runId())
+          .addKeyValue("attempt", run.attempt())
+          .log("{} helps with this run", workerId);
+    }
+    lastWork = nanoTime.getAsLong();
+    return stopped;
+  }
+
+  /** Whether it learns shares, or has just done a job. Any thread may call. */
+  boolean isWorking() {
+    Long last = lastWork;
+    return !stopped
+        && (training != null || (last != null && nanoTime.getAsLong() - last < WORK_PAUSE_NANOS));
   }
 
   private void learn(HelperMessage.Learn job) throws IOException {

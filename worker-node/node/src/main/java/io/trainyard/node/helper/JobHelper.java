@@ -8,12 +8,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Does the posted jobs of another worker's attempt that nobody has claimed. */
 public final class JobHelper implements JobHelp {
-  private static final Logger LOG = LoggerFactory.getLogger(JobHelper.class);
 
   private final JobBoard board;
   private final @Nullable Integer workers;
@@ -37,7 +34,7 @@ public final class JobHelper implements JobHelp {
     if (unfinished().isEmpty() || !hasPlace()) {
       return false;
     }
-    LOG.atInfo().addKeyValue("runId", board.runId()).log("this worker does jobs of a run");
+
     try (SharedJobs jobs = loader.get()) {
       jobs.prepare(() -> step(stopped));
       while (!board.posted().isEmpty()) {

@@ -104,14 +104,15 @@ final class Dispatcher {
   private static void logSent(
       DispatchPlan.PlannedAttempt attempt, int partition, @Nullable Throwable failure) {
     var line =
-        (failure == null ? LOG.atInfo() : LOG.atWarn())
+        (failure == null ? LOG.atDebug() : LOG.atWarn())
             .addKeyValue("runId", attempt.run().id())
-            .addKeyValue("attempt", attempt.attempt())
-            .addKeyValue("partition", partition);
+            .addKeyValue("attempt", attempt.attempt());
+    String worker = attempt.worker().owner().workerId();
     if (failure == null) {
-      line.log("The task was sent to {}", attempt.worker().owner().workerId());
+      line.log("The task was sent to {} in partition {}", worker, partition);
     } else {
-      line.log("The task was not sent, so its claim will expire: {}", failure.getMessage());
+      line.log(
+          "the run did not reach {} and will be offered again: {}", worker, failure.getMessage());
     }
   }
 }

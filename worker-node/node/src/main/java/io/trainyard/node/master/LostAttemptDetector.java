@@ -9,10 +9,8 @@ import io.trainyard.node.run.RunRegistry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds owned attempts that have lost their owner: its supervisor reported its end, a newer process
@@ -25,7 +23,6 @@ final class LostAttemptDetector {
   private final CancelPauseTimeouts stopTimeouts;
   private final Set<Owner> silentSinceStart = new HashSet<>();
   private final long startOffset;
-  private final Map<String, Long> exitedIncarnations = new ConcurrentHashMap<>();
 
   /** Remembers all current owners until their first heartbeat. */
   LostAttemptDetector(HeartbeatMonitor heartbeats, WorkerRegistry workers, RunRegistry registry) {
@@ -44,7 +41,7 @@ final class LostAttemptDetector {
   void onWorkerExit(String workerId, long pid, RunRegistry registry) {
     RunRegistry.WorkerProcess newest = registry.workers().get(workerId);
     if (newest != null && newest.pid() == pid) {
-      exitedIncarnations.put(workerId, newest.incarnation());
+      workers.onExit(workerId, newest.incarnation());
     }
   }
 
@@ -70,7 +67,7 @@ final class LostAttemptDetector {
 
   private Optional<String> lossReason(RunRegistry registry, String runId, RunPhase.Owned owned) {
     Owner owner = owned.owner();
-    if (exitedIncarnations.getOrDefault(owner.workerId(), -1L) == owner.incarnation()) {
+    if (workers.hasExited(owner)) {
       return Optional.of(EndReasons.PROCESS_ENDED);
     }
     if (hasSuccessor(owner, registry)) {

@@ -86,7 +86,11 @@ public final class MasterCore {
       return;
     }
     claimTimeouts.findExpired(registry).forEach(decisions::append);
-    lostAttempts.findLost(registry).forEach(decisions::append);
+    lostAttempts
+        .findLost(registry)
+        .forEach(
+            lost ->
+                decisions.append(lost, offset -> LostAttemptLog.write(lost, journal.registry())));
     dispatcher.dispatch(registry);
     searches.tick(registry);
     retryBackoff.forgetStarted(registry);

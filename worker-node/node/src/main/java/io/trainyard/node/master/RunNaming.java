@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Names new runs. A name stays reserved until the journal contains its run, so that runs that are
- * submitted at the same time get different names. Thread-safe.
+ * Names new runs and searches. A name stays reserved until the journal contains its run, so that
+ * runs that are submitted at the same time get different names. Thread-safe.
  */
 final class RunNaming {
   private final Set<String> reserved = new HashSet<>();
@@ -19,6 +19,16 @@ final class RunNaming {
     Stream<String> known =
         registry.newestFirst().map(run -> run.annotations().name()).filter(Objects::nonNull);
     String name = RunNames.next(dataset, model, Stream.concat(known, reserved.stream()));
+    reserved.add(name);
+    return name;
+  }
+
+  synchronized String reserveForSearch(String dataset, RunRegistry registry) {
+    Stream<String> known =
+        registry.searches().newestFirst().stream()
+            .map(search -> search.spec().run().name())
+            .filter(Objects::nonNull);
+    String name = RunNames.ofSearch(dataset, Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;
   }

@@ -55,6 +55,7 @@ public final class SearchService implements Searches {
   private final BiFunction<Run, RunRegistry, StateExplanation> reasons;
   private final Consumer<String> runRemoval;
   private final Clock clock;
+  private final RunNaming naming = new RunNaming();
 
   /**
    * @param reasons why a run is in its state, as users see it
@@ -81,7 +82,7 @@ public final class SearchService implements Searches {
     String hash = RunIds.hash(Json.bytes(request));
     RunRegistry registry = journal.registry();
     if (registry.searches().find(id).isEmpty()) {
-      registry = append(new SearchSubmitted(id, check(request), hash)).registry();
+      registry = submitNamed(id, request, hash);
     }
     Search search =
         registry
@@ -99,9 +100,23 @@ public final class SearchService implements Searches {
     return SearchViews.full(search, registry, reasons, clock.instant());
   }
 
-  /** Checks each trial now, so that none fails later because of its settings. */
-  private SearchSpec check(SearchRequest request) {
+  private RunRegistry submitNamed(String id, SearchRequest request, String hash) {
     Optional<TrainingData> dataset = datasets.find(request.dataset(), /* needed= */ true);
+    SearchSpec spec = check(request, dataset);
+    if (spec.run().name() != null) {
+      return append(new SearchSubmitted(id, spec, hash)).registry();
+    }
+    String stem = dataset.map(known -> known.view().name()).orElse(spec.run().dataset());
+    String name = naming.reserveForSearch(stem, journal.registry());
+    try {
+      return append(new SearchSubmitted(id, spec.withName(name), hash)).registry();
+    } finally {
+      naming.release(name);
+    }
+  }
+
+  /** Checks each trial now, so that none fails later because of its settings. */
+  private SearchSpec check(SearchRequest request, Optional<TrainingData> dataset) {
     dataset.ifPresent(known -> requireValidation(known.view()));
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
     RunSpec single =

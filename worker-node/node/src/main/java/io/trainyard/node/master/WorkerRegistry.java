@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
@@ -28,6 +29,9 @@ public final class WorkerRegistry {
 
   /** The last incarnation of each worker that has left; older processes are ignored. */
   private final Map<String, Long> departedIncarnations = new ConcurrentHashMap<>();
+
+  /** The last incarnation of each worker whose process is known to have ended. */
+  private final Map<String, Long> exitedIncarnations = new ConcurrentHashMap<>();
 
   private final MonotonicTimer timer;
 
@@ -64,6 +68,15 @@ public final class WorkerRegistry {
         (id, last) -> last.heartbeat().owner().incarnation() <= incarnation ? null : last);
   }
 
+  /** A supervisor reports the end of a process, seconds before its heartbeats are missed. */
+  void onExit(String workerId, long incarnation) {
+    exitedIncarnations.merge(workerId, incarnation, Math::max);
+  }
+
+  boolean hasExited(Owner owner) {
+    return exitedIncarnations.getOrDefault(owner.workerId(), -1L) == owner.incarnation();
+  }
+
   private static ReceivedHeartbeat newer(ReceivedHeartbeat old, ReceivedHeartbeat next) {
     return next.heartbeat().owner().incarnation() >= old.heartbeat().owner().incarnation()
         ? next
@@ -76,9 +89,9 @@ public final class WorkerRegistry {
     return List.copyOf(newest.values());
   }
 
-  /** Whether the worker's heartbeats are recent. */
+  /** Whether the worker's heartbeats are recent, and its process has not ended. */
   public boolean isUp(ReceivedHeartbeat last) {
-    return age(last) < HEARTBEAT_TIMEOUT.toNanos();
+    return age(last) < HEARTBEAT_TIMEOUT.toNanos() && !hasExited(last.heartbeat().owner());
   }
 
   private long age(ReceivedHeartbeat last) {
@@ -128,6 +141,11 @@ public final class WorkerRegistry {
                 run.workers().speeds().forEach(speed -> helped.put(speed.worker(), run.runId()));
               }
             });
+    // An owner names its helpers only once it has measured them, and not while they encode.
+    newest.forEach(
+        (worker, last) ->
+            Optional.ofNullable(last.heartbeat().helpedRunId())
+                .ifPresent(run -> helped.put(worker, run)));
     return helped;
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.run.RunNames;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,9 +13,14 @@ final class BestModelLabel {
 
   private BestModelLabel() {}
 
-  /** Empty if the search has no name, or if the name has no character that a label can have. */
+  /**
+   * Empty if no user has named the search, or if the name has no character that a label can have.
+   */
   static Optional<String> of(@Nullable String name) {
-    String plain = Normalizer.normalize(name == null ? "" : name, Normalizer.Form.NFKD);
+    if (name == null || RunNames.isOfSearch(name)) {
+      return Optional.empty();
+    }
+    String plain = Normalizer.normalize(name, Normalizer.Form.NFKD);
     String word =
         plain
             .toLowerCase(Locale.ROOT)

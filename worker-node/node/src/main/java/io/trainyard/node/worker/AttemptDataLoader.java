@@ -10,14 +10,17 @@ import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads what an attempt trains on: its dataset, or the embeddings of it, which it first has
  * computed if they are missing. For the training thread.
  */
 final class AttemptDataLoader {
+  private static final Logger LOG = LoggerFactory.getLogger(AttemptDataLoader.class);
+
   private final AttemptSpec attemptSpec;
   private final DatasetLoader data;
   private final RunDatasets datasets;
@@ -46,24 +49,18 @@ final class AttemptDataLoader {
         data.load(
             attemptSpec.datasetId(), (chunks, total) -> chunkLoaded(), control::retryUntilStop);
     reporter.info(loaded(dataset));
+    LOG.info(
+        "read {} chunks from Redis and {} from Cassandra",
+        dataset.reads().hits(),
+        dataset.reads().misses());
     return dataset;
   }
 
   private static String loaded(LoadedDataset dataset) {
-    DatasetManifest manifest = dataset.manifest();
-    if (dataset.streamed()) {
-      return String.format(
-          Locale.ROOT,
-          "streams %d items: their %d chunks do not fit into this worker's memory limit",
-          manifest.items(),
-          manifest.chunks());
-    }
-    return String.format(
-        Locale.ROOT,
-        "loaded %d items: %d chunks from Redis, %d from Cassandra",
-        manifest.items(),
-        dataset.reads().hits(),
-        dataset.reads().misses());
+    long items = dataset.manifest().items();
+    return dataset.streamed()
+        ? "streams " + items + " items: they do not fit into this worker's memory limit"
+        : "loaded " + items + " items";
   }
 
   private LoadedDataset loadEncoded(Embedding embedding) {

@@ -68,6 +68,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     help.choose(choice);
   }
 
+  @Override
+  public Optional<String> helpedRun() {
+    return help.helpedRun();
+  }
+
   private HelperSession helperSession(RunToHelp run) {
     RunDatasets datasets = new RunDatasets(resources);
     return new HelperSession(

@@ -167,9 +167,11 @@ final class RunReporter {
     return value == null ? null : Math.round(value * 1e4) / 1e4;
   }
 
-  /** For the log, such as {@code accuracy 0.9871}. */
+  /** For the log, such as {@code accuracy 98.71 %}. */
   static String text(Score score) {
-    return String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
+    return score.metric().isShare()
+        ? String.format(Locale.ROOT, "%s %.2f %%", score.metric().word(), 100 * score.value())
+        : String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
   }
 
   void epochDone(EpochReport report) {

@@ -21,6 +21,11 @@ public interface TrainingBackend {
    */
   default void help(UnaryOperator<Optional<RunToHelp>> choice) {}
 
+  /** The id of the run of another worker for which it works at present. Any thread may call. */
+  default Optional<String> helpedRun() {
+    return Optional.empty();
+  }
+
   /** The hardware that it computes on, as text for people. */
   String device();
 }

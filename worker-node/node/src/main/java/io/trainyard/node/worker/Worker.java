@@ -120,7 +120,8 @@ public final class Worker implements WorkerStatusSource, AutoCloseable {
         core.freeSlots(),
         core.partitions(),
         clock.instant(),
-        core.progress().orElse(null));
+        core.progress().orElse(null),
+        backend.helpedRun().orElse(null));
   }
 
   /** Saves a checkpoint, hands over the current run within 13 s, and leaves the group. */

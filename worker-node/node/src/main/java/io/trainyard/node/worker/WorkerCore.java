@@ -230,6 +230,8 @@ public final class WorkerCore {
         slot.undecidedClaims(),
         !hasJournal(),
         (shuttingDown && slot.isEmpty()) ? true : null,
-        dependencies.clock().instant());
+        dependencies.clock().instant(),
+        /* computer= */ null,
+        dependencies.backend().helpedRun().orElse(null));
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.LoggerContext;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent;
@@ -15,13 +16,16 @@ import io.trainyard.contract.journal.JournalEvent.Declined;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Task;
+import io.trainyard.node.messaging.KafkaLogAppender;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunScenario;
@@ -34,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class MasterCoreTest {
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -229,6 +234,29 @@ class MasterCoreTest {
     assertThat(journal.appended)
         .containsExactly(new AttemptLost("a", 1, one, EndReasons.WORKER_RESTARTED));
     assertThat(scenario.run("a").failedAttempts()).isEqualTo(1);
+  }
+
+  @Test
+  void aWorkerThatDiedIsLostAtOnceAndTheLogOfItsRunSaysSo() throws Exception {
+    scenario
+        .running("a", one)
+        .then(new JournalEvent.CheckpointSaved("a", 1, one, new Checkpoint("c", 7, 1, 40, null)));
+    receive(TestHeartbeat.of(one).busy());
+    List<LogLine> log = new ArrayList<>();
+
+    try (var unused =
+        new KafkaLogAppender("master", log::add)
+            .install((LoggerContext) LoggerFactory.getILoggerFactory())) {
+      core.onWorkerExit(
+          "worker-1", Objects.requireNonNull(scenario.registry().workers().get("worker-1")).pid());
+      core.tick();
+    }
+
+    assertThat(core.workers().countUp()).isZero();
+    assertThat(log)
+        .filteredOn(line -> "a".equals(line.runId()))
+        .extracting(LogLine::message)
+        .containsExactly("worker-1 died during attempt 1; the run continues from iteration 40");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchAction;
@@ -60,6 +61,19 @@ class SearchServiceTest {
     assertThat(refusal(request(Map.of("dropout", "0,0.4")), "k").code())
         .isEqualTo(ErrorCode.IDEMPOTENCY_CONFLICT);
     assertThat(searches.list().searches()).hasSize(2);
+  }
+
+  @Test
+  void searchesWithoutANameAreNumberedAndSoAreTheirTrials() {
+    SearchRequest request =
+        new SearchRequest("mlp", Map.of("dropout", "0,0.5"), null, null, null, null);
+
+    assertThat(searches.submit(request, null).name()).isEqualTo("mnist-search-1");
+    String second = searches.submit(request, null).searchId();
+
+    assertThat(journal.registry().searches().find(second).orElseThrow().nextRun().name())
+        .isEqualTo("mnist-search-2 1");
+    assertThat(RunNames.isGenerated("mnist-search-2 1", ModelType.MLP)).isTrue();
   }
 
   @Test

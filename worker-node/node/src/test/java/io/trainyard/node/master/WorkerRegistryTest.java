@@ -6,6 +6,7 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
+import io.trainyard.contract.telemetry.Heartbeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -72,6 +73,29 @@ class WorkerRegistryTest {
     RunProgress run =
         new RunProgress("3f2a", 1, RunProgress.Phase.TRAINING, 1, 2, 5, 9, 0.5, 1700.0, workers);
     registry.onHeartbeat(TestHeartbeat.of(new Owner("worker-1", 2)).training(run), Instant.EPOCH);
+
+    assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");
+  }
+
+  @Test
+  void aWorkerHelpsAsSoonAsItSaysSo() {
+    registry.onHeartbeat(
+        new Heartbeat.OfWorker(
+            new Owner("worker-2", 2),
+            0,
+            "a",
+            "cpu",
+            1,
+            1,
+            List.of(),
+            List.of(),
+            List.of(),
+            false,
+            null,
+            Instant.EPOCH,
+            null,
+            "3f2a"),
+        Instant.EPOCH);
 
     assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");
   }

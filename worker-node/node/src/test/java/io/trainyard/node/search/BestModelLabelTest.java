@@ -18,6 +18,7 @@ class BestModelLabelTest {
     "a/b  c,best-a-b-c",
     "花,",
     "--,",
+    "mnist-search-2,",
     ",",
   })
   void followsFromTheNameOfTheSearch(String name, String label) {
