@@ -37,6 +37,8 @@ public final class LiveChart extends Region implements AutoCloseable {
   private final CursorLayer cursorLayer;
   private final ChartInputHandler inputHandler;
   private final Label hint = new Label();
+  private final AxisTitles titles =
+      new AxisTitles(new Insets(PlotArea.TOP, PlotArea.RIGHT, PlotArea.BOTTOM, PlotArea.LEFT));
   private final ChartFrameScheduler scheduler;
   private Config config;
   private List<ChartSeries> allSeries = List.of();
@@ -48,12 +50,14 @@ public final class LiveChart extends Region implements AutoCloseable {
    * The description of a chart.
    *
    * @param name title for screen readers
+   * @param quantity title of the vertical axis
    * @param hint text shown while there are no points
    * @param valueFormat formats the values at the cursor
    * @param hasLogarithm whether the vertical axis can be logarithmic
    */
   public record Config(
       String name,
+      String quantity,
       String hint,
       ValueAxisRange scale,
       DoubleFunction<String> valueFormat,
@@ -63,6 +67,7 @@ public final class LiveChart extends Region implements AutoCloseable {
       boolean share = scores.metric().isShare();
       return new Config(
           name,
+          scores.get("name"),
           hint,
           share ? ValueAxisRange.SHARE : ValueAxisRange.FROM_ZERO,
           scores::value,
@@ -108,7 +113,8 @@ public final class LiveChart extends Region implements AutoCloseable {
     hint.setWrapText(true);
     // Without a frame, there is nothing but the hint to show.
     plotArea.canvas().setVisible(false);
-    getChildren().addAll(plotArea.canvas(), flagLayer, cursorLayer, hint);
+    titles.visibleProperty().bind(plotArea.canvas().visibleProperty());
+    getChildren().addAll(plotArea.canvas(), titles, flagLayer, cursorLayer, hint);
   }
 
   private void bind() {
@@ -128,6 +134,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     config = next;
     setAccessibleText(next.name());
     hint.setText(next.hint());
+    plotArea.showShares(next.scale() == ValueAxisRange.SHARE);
     scheduler.setScale(next.scale());
   }
 
@@ -182,6 +189,9 @@ public final class LiveChart extends Region implements AutoCloseable {
     currentFrame = next;
     inputHandler.setFrame(next);
     plotArea.show(next);
+    titles.show(
+        texts.get(next.axis() == Axis.TIME ? "chart.axis.time" : "chart.axis.iteration"),
+        config.quantity());
     hint.setVisible(next.isEmpty());
     plotArea.canvas().setVisible(!next.isEmpty());
     if (moved) {
@@ -237,6 +247,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     double height = getHeight() - insets.getTop() - insets.getBottom();
     boolean resized = plotArea.resize(width, height);
     plotArea.canvas().relocate(insets.getLeft(), insets.getTop());
+    titles.resizeRelocate(insets.getLeft(), insets.getTop(), width, height);
     flagLayer.resizeRelocate(insets.getLeft(), insets.getTop(), width, height);
     cursorLayer.resizeRelocate(insets.getLeft(), insets.getTop(), width, height);
     double wide = Math.min(width - 2 * PlotArea.RIGHT, 420);

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.chart;
 
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
 import java.util.Locale;
 import org.jfree.chart.axis.NumberTickUnit;
@@ -13,8 +15,10 @@ final class LocalTickUnits implements TickUnitSource {
 
   private final TickUnitSource steps = new NumberTickUnitSource();
   private final Locale locale;
+  private final boolean percent;
 
-  LocalTickUnits(Locale locale) {
+  LocalTickUnits(Locale locale, boolean percent) {
+    this.percent = percent;
     this.locale = locale;
   }
 
@@ -37,11 +41,15 @@ final class LocalTickUnits implements TickUnitSource {
 
   /** Uses as many decimals as it takes to distinguish two ticks. */
   private TickUnit labelled(TickUnit unit) {
-    if (unit.getSize() < SMALLEST_PLAIN) {
+    if (!percent && unit.getSize() < SMALLEST_PLAIN) {
       return new SmallTickUnit(unit.getSize(), unit.getMinorTickCount());
     }
-    int digits = (int) Math.max(0, -Math.floor(Math.log10(unit.getSize()) + 1e-9));
-    NumberFormat format = NumberFormat.getNumberInstance(locale);
+    double step = percent ? 100 * unit.getSize() : unit.getSize();
+    int digits = (int) Math.max(0, -Math.floor(Math.log10(step) + 1e-9));
+    NumberFormat format =
+        percent
+            ? new DecimalFormat("0 %", DecimalFormatSymbols.getInstance(locale))
+            : NumberFormat.getNumberInstance(locale);
     format.setMinimumFractionDigits(digits);
     format.setMaximumFractionDigits(digits);
     return new NumberTickUnit(unit.getSize(), format, unit.getMinorTickCount());

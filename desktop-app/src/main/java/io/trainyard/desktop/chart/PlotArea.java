@@ -18,13 +18,13 @@ import org.jfree.chart.ui.RectangleInsets;
  * charts above each other line up. Use it on the JavaFX thread.
  */
 final class PlotArea {
-  static final double LEFT = 46;
+  static final double LEFT = 60;
   static final double TOP = 8;
 
   /** Half of a label such as 100,000, which may stand at the end of the axis. */
   static final double RIGHT = 22;
 
-  static final double BOTTOM = 22;
+  static final double BOTTOM = 36;
 
   /** Room for whole dots at the ends of curves; JFreeChart draws nothing beyond its axes. */
   private static final double DOT_ROOM = 4;
@@ -41,20 +41,22 @@ final class PlotArea {
   private final XYPlot plot;
   private final JFreeChart chart;
   private final ChartCanvas canvas;
+  private final Locale locale;
   private double end = 1;
 
   PlotArea(ChartTheme chartTheme, Locale locale) {
     this.chartTheme = chartTheme;
+    this.locale = locale;
     this.logAxis = new LogTicksAxis(locale);
     this.renderer = new CurveRenderer(chartTheme::series);
     this.plot = new XYPlot(dataset, xAxis, linearAxis, renderer);
     this.chart = new JFreeChart(null, null, plot, false);
-    build(locale);
+    build();
     this.canvas = chartTheme.canvas(chart);
     restyle();
   }
 
-  private void build(Locale locale) {
+  private void build() {
     chart.setNotify(false);
     chart.setPadding(RectangleInsets.ZERO_INSETS);
     plot.setBackgroundPaint(null);
@@ -71,7 +73,7 @@ final class PlotArea {
     plot.setFixedDomainAxisSpace(below);
     NumberFormat numbers = NumberFormat.getNumberInstance(locale);
     xAxis.setNumberFormatOverride(numbers);
-    linearAxis.setStandardTickUnits(new LocalTickUnits(locale));
+    showShares(false);
     // Large insets lead to fewer labels.
     xAxis.setTickLabelInsets(new RectangleInsets(4, 18, 2, 18));
     linearAxis.setTickLabelInsets(new RectangleInsets(11, 4, 11, 8));
@@ -82,6 +84,11 @@ final class PlotArea {
       axis.setTickMarksVisible(false);
       axis.setMinorTickMarksVisible(false);
     }
+  }
+
+  /** Whether the vertical axis has fractions of 1, which it labels in percent. */
+  void showShares(boolean shares) {
+    linearAxis.setStandardTickUnits(new LocalTickUnits(locale, shares));
   }
 
   ChartCanvas canvas() {

@@ -6,10 +6,13 @@ import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
 import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
+import org.apache.kafka.clients.admin.Config;
 
 /** Shows the result of each item over one of its other values. Use it on the JavaFX thread. */
 public final class ScatterChart extends ItemChart {
-  private static final Insets MARGINS = new Insets(4, 16, 24, 60);
+  private static final Insets MARGINS = new Insets(4, 16, 40, 84);
+
+  private final AxisTitles titles = new AxisTitles(MARGINS);
 
   private int xIndex;
 
@@ -18,6 +21,14 @@ public final class ScatterChart extends ItemChart {
         config,
         activeTheme,
         new ItemPlot(new ChartTheme(activeTheme), MARGINS, ItemPlot.DOT, "line-soft"));
+    titles.visibleProperty().bind(plot().canvas().visibleProperty());
+    getChildren().add(1, titles);
+  }
+
+  @Override
+  protected void layoutChildren() {
+    super.layoutChildren();
+    titles.resize(getWidth(), getHeight());
   }
 
   /** Chooses the axis to show horizontally. */
@@ -39,6 +50,7 @@ public final class ScatterChart extends ItemChart {
   void draw(List<Mark> marks) {
     List<ItemAxis> axes = items().axes();
     if (xIndex < axes.size() - 1) {
+      titles.show(axes.get(xIndex).title(), axes.get(axes.size() - 1).title());
       plot().show(axes.get(xIndex).placedTicks(), axes.get(axes.size() - 1).placedTicks(), marks);
     }
   }

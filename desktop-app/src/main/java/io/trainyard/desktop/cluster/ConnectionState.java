@@ -8,12 +8,17 @@ public sealed interface ConnectionState {
   /** No cluster is selected or running. */
   record NoCluster() implements ConnectionState {}
 
-  record Connecting(String cluster) implements ConnectionState {}
+  /** A state of a selected cluster. */
+  sealed interface OfCluster extends ConnectionState {
+    String cluster();
+  }
 
-  record Connected(String cluster, Instant since) implements ConnectionState {}
+  record Connecting(String cluster) implements OfCluster {}
+
+  record Connected(String cluster, Instant since) implements OfCluster {}
 
   /** The local cluster is shutting down. */
-  record Stopping(String cluster) implements ConnectionState {}
+  record Stopping(String cluster) implements OfCluster {}
 
   /**
    * The cluster stopped answering; the window shows its last known state.
@@ -21,8 +26,8 @@ public sealed interface ConnectionState {
    * @param since time of the last answer
    * @param why the reason in one sentence
    */
-  record Lost(String cluster, Instant since, String why) implements ConnectionState {}
+  record Lost(String cluster, Instant since, String why) implements OfCluster {}
 
   /** The cluster rejects the access token. */
-  record Refused(String cluster, String why) implements ConnectionState {}
+  record Refused(String cluster, String why) implements OfCluster {}
 }

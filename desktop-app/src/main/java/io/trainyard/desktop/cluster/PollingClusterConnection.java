@@ -239,7 +239,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       runListPoller.poll(now.runs()::list, clock.instant());
       pollDatasets(now);
       pollSearches(now);
-      pollKafka(now);
+      pollKafka(now, view);
       lastSnapshot =
           new ClusterSnapshot(
               view,
@@ -287,8 +287,11 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     }
   }
 
-  private void pollKafka(TrainyardClient now) {
-    if (kafkaAt.plus(KAFKA_INTERVAL).isBefore(clock.instant())) {
+  /** A change of the health does not wait for the interval, so that both tell the same. */
+  private void pollKafka(TrainyardClient now, ClusterView view) {
+    ClusterView before = lastSnapshot.cluster();
+    boolean changed = before != null && before.health().status() != view.health().status();
+    if (changed || kafkaAt.plus(KAFKA_INTERVAL).isBefore(clock.instant())) {
       kafkaAt = clock.instant();
       kafka = now.cluster().kafkaStatus();
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 
@@ -21,7 +22,12 @@ import javafx.scene.control.TextField;
  * so that users change only what they type. Use it on the JavaFX thread.
  */
 public final class SteeringFields {
+  /** A rate that grows by more than this factor at once often ruins what was learned. */
+  private static final double LARGEST_USUAL_RAISE = 10;
+
   private final Translations texts;
+  private final double currentRate;
+  private final CheckBox anyway = new CheckBox();
   private final int begunEpochs;
   private final TextField rate = new TextField();
   private final TextField epochs = new TextField();
@@ -31,14 +37,25 @@ public final class SteeringFields {
   public SteeringFields(Translations texts, RunView run) {
     this.texts = texts;
     this.begunEpochs = run.begunEpochs();
-    double learningRate =
+    this.currentRate =
         steered(run, SteerKey.LEARNING_RATE).orElse(run.hyperparameters().learningRate());
-    rate.setPromptText(texts.formats().shortest(learningRate));
+    rate.setPromptText(texts.formats().shortest(currentRate));
     int inAll =
         steered(run, SteerKey.EPOCHS).map(Double::intValue).orElse(run.hyperparameters().epochs());
     epochs.setPromptText(Integer.toString(inAll));
     unusable =
-        Bindings.createBooleanBinding(this::isUnusable, rate.textProperty(), epochs.textProperty());
+        Bindings.createBooleanBinding(
+            this::isUnusable,
+            rate.textProperty(),
+            epochs.textProperty(),
+            anyway.selectedProperty());
+    anyway.setText(texts.get("run.steer.anyway"));
+    anyway.setMinWidth(CheckBox.USE_PREF_SIZE);
+    anyway
+        .visibleProperty()
+        .bind(Bindings.createBooleanBinding(this::isRisky, rate.textProperty()));
+    anyway.managedProperty().bind(anyway.visibleProperty());
+    rate.textProperty().addListener((o, before, now) -> anyway.setSelected(false));
     hint.textProperty()
         .bind(
             Bindings.createStringBinding(
@@ -66,13 +83,37 @@ public final class SteeringFields {
     return hint;
   }
 
-  /** Whether there is nothing to send, or an invalid value. */
+  /** Appears for a risky rate, which can be sent only once it is ticked. */
+  public CheckBox anyway() {
+    return anyway;
+  }
+
+  /** Whether there is nothing to send, an invalid value, or a risk that is not accepted. */
   public BooleanBinding unusable() {
     return unusable;
   }
 
   private boolean isUnusable() {
-    return (isEmpty(rate) && isEmpty(epochs)) || faults().stream().anyMatch(Fault::blocking);
+    return (isEmpty(rate) && isEmpty(epochs))
+        || faults().stream().anyMatch(Fault::blocking)
+        || (isRisky() && !anyway.isSelected());
+  }
+
+  private boolean isRisky() {
+    return rateFault().filter(fault -> !fault.blocking()).isPresent();
+  }
+
+  private Optional<Fault> rateFault() {
+    return isEmpty(rate)
+        ? Optional.empty()
+        : SettingCheck.learningRate(rate.getText()).or(this::largeRaise);
+  }
+
+  private Optional<Fault> largeRaise() {
+    long factor = Math.round(LocalFormats.parse(rate.getText()) / currentRate);
+    return factor > LARGEST_USUAL_RAISE
+        ? Optional.of(new Fault("run.steer.largeRaise", List.of(factor), false))
+        : Optional.empty();
   }
 
   private String hintText() {
@@ -85,7 +126,7 @@ public final class SteeringFields {
 
   private List<Fault> faults() {
     return Stream.of(
-            isEmpty(rate) ? Optional.<Fault>empty() : SettingCheck.learningRate(rate.getText()),
+            rateFault(),
             isEmpty(epochs)
                 ? Optional.<Fault>empty()
                 : SettingCheck.epochs(epochs.getText(), begunEpochs))

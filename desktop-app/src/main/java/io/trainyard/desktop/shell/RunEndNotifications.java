@@ -17,18 +17,13 @@ import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Words the notifications about ended runs. Use it on the JavaFX thread. */
 final class RunEndNotifications {
   private static final String TOPIC = "ended runs";
-  private static final List<DisplayedState> ENDS =
-      List.of(
-          DisplayedState.SUCCEEDED,
-          DisplayedState.STOPPED_EARLY,
-          DisplayedState.FAILED,
-          DisplayedState.CANCELLED);
+  private static final List<String> ENDS =
+      List.of("succeeded", "guessing", "stopped_early", "failed", "cancelled");
 
   private final PageContext context;
   private final Translations texts;
@@ -41,10 +36,7 @@ final class RunEndNotifications {
   /** A run whose model is not clearly better than guessing is no success. */
   void showOne(RunView run) {
     boolean guessing = EstimateTexts.isNearChance(run);
-    String title =
-        guessing
-            ? texts.get("shell.ended.guessing", RunTexts.name(run))
-            : RunEndNotifier.title(texts, run);
+    String title = RunEndNotifier.title(texts, run);
     boolean explained =
         run.state() == RunState.FAILED || DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
     EstimateTexts words = new EstimateTexts(texts);
@@ -69,16 +61,17 @@ final class RunEndNotifications {
   /** Summarises runs that ended at nearly the same time. */
   void showSeveral(List<RunView> runs) {
     List<String> counts = new ArrayList<>();
-    for (DisplayedState state : ENDS) {
-      long count = runs.stream().filter(run -> DisplayedState.of(run) == state).count();
+    for (String ending : ENDS) {
+      long count = runs.stream().map(RunEndNotifier::ending).filter(ending::equals).count();
       if (count > 0) {
-        String key = "shell.ended.count." + state.name().toLowerCase(Locale.ROOT);
-        counts.add(texts.get(key, count));
+        counts.add(texts.get("shell.ended.count." + ending, count));
       }
     }
     String text = String.join(", ", counts) + ".";
     String best = best(runs).map(this::bestText).orElse("");
-    boolean failed = runs.stream().anyMatch(run -> run.state() == RunState.FAILED);
+    boolean failed =
+        runs.stream()
+            .anyMatch(run -> run.state() == RunState.FAILED || EstimateTexts.isNearChance(run));
     context
         .notifications()
         .show(
@@ -90,9 +83,16 @@ final class RunEndNotifications {
                 List.of(openSeveral(runs))));
   }
 
+  /** The runs that succeeded, if all learned one dataset; other scores cannot be compared. */
+  private static List<RunView> comparable(List<RunView> runs) {
+    List<RunView> succeeded = runs.stream().filter(run -> run.result() != null).toList();
+    return succeeded.stream().map(RunView::datasetId).distinct().count() == 1
+        ? succeeded
+        : List.of();
+  }
+
   private static Optional<RunView> best(List<RunView> runs) {
-    return runs.stream()
-        .filter(run -> run.result() != null)
+    return comparable(runs).stream()
         .min(Comparator.comparing(EstimateTexts::score, Score.BEST_FIRST));
   }
 
@@ -102,8 +102,7 @@ final class RunEndNotifications {
 
   /** Compares the runs that succeeded, if their number allows it. */
   private Action openSeveral(List<RunView> runs) {
-    List<String> ids =
-        runs.stream().filter(run -> run.state() == RunState.SUCCEEDED).map(RunView::runId).toList();
+    List<String> ids = comparable(runs).stream().map(RunView::runId).toList();
     return Comparison.allows(ids.size())
         ? new Action(texts.get("runs.compare"), () -> context.navigation().compare(ids))
         : new Action(texts.get("shell.showRuns"), () -> context.navigation().open(PageName.RUNS));

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.DisplayedState;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -50,8 +51,14 @@ final class RunEndNotifier implements AutoCloseable {
 
   /** The name of the run and how it ended. */
   static String title(Translations texts, RunView run) {
-    String how = DisplayedState.of(run).name().toLowerCase(Locale.ROOT);
-    return texts.get("shell.ended." + how, RunTexts.name(run));
+    return texts.get("shell.ended." + ending(run), RunTexts.name(run));
+  }
+
+  /** The last word of the keys that say how a run has ended. Guessing is no success. */
+  static String ending(RunView run) {
+    return EstimateTexts.isNearChance(run)
+        ? "guessing"
+        : DisplayedState.of(run).name().toLowerCase(Locale.ROOT);
   }
 
   private void notifyUser(List<RunView> ended) {

@@ -1,14 +1,10 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.cluster.ClusterView;
-import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.control.StatePill;
-import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
@@ -57,6 +53,8 @@ final class SideBar implements AutoCloseable {
   private void build(Node notifications) {
     clusterName.setMinWidth(60);
     clusterFacts.setMinWidth(60);
+    clusterFacts.setWrapText(true);
+    clusterFacts.setMinHeight(Label.USE_PREF_SIZE);
     node.getStyleClass().add("side-bar");
     node.getChildren().add(brand());
     for (PageName name : PageName.values()) {
@@ -116,63 +114,13 @@ final class SideBar implements AutoCloseable {
   }
 
   void refresh() {
-    ConnectionState state = context.connection().state().get();
-    if (state instanceof ConnectionState.NoCluster) {
-      show(
-          texts.get("shell.thisComputer"), StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));
-    } else if (state instanceof ConnectionState.Connecting connecting) {
-      show(
-          ClusterNames.label(context, connecting.cluster()),
-          StatusTone.NEUTRAL,
-          "connecting",
-          texts.get("shell.connecting"));
-    } else if (state instanceof ConnectionState.Stopping stopping) {
-      show(
-          ClusterNames.label(context, stopping.cluster()),
-          StatusTone.NEUTRAL,
-          "stopping",
-          texts.get("shell.stopping"));
-    } else if (state instanceof ConnectionState.Lost lost) {
-      String age = texts.formats().ago(lost.since(), context.clock().instant());
-      show(
-          ClusterNames.label(context, lost.cluster()),
-          StatusTone.DANGER,
-          "lost",
-          texts.get("shell.lastAnswer", age));
-    } else if (state instanceof ConnectionState.Refused refused) {
-      show(
-          ClusterNames.label(context, refused.cluster()),
-          StatusTone.DANGER,
-          "refused",
-          texts.get("shell.wrongToken"));
-    } else if (state instanceof ConnectionState.Connected connected) {
-      showUp(connected);
-    }
-  }
-
-  private void showUp(ConnectionState.Connected connected) {
-    ClusterView view = context.connection().snapshot().get().cluster();
-    if (view == null) {
-      return;
-    }
-    long workers = view.workers().stream().filter(WorkerView::isUp).count();
-    boolean complete = workers == view.workers().size();
-    Health.State health = view.health().status();
-    // The cluster itself counts as up as long as it has a worker.
-    Health.State shown = complete || health != Health.State.UP ? health : Health.State.DEGRADED;
-    show(
-        ClusterNames.label(context, connected.cluster()),
-        StatusTone.of(shown),
-        shown.name().toLowerCase(Locale.ROOT),
-        complete
-            ? texts.get("shell.clusterFacts", workers)
-            : texts.get("shell.someWorkers", workers, view.workers().size()));
-  }
-
-  private void show(String name, StatusTone tone, String word, String facts) {
-    clusterName.setText(name);
-    clusterState.show(tone, texts.get("shell.cluster." + word));
-    clusterFacts.setText(facts);
+    ClusterCondition condition = ClusterCondition.of(context);
+    clusterName.setText(
+        context.connection().state().get() instanceof ConnectionState.OfCluster known
+            ? ClusterNames.label(context, known.cluster())
+            : texts.get("shell.thisComputer"));
+    clusterState.show(condition.tone(), condition.word());
+    clusterFacts.setText(condition.facts());
   }
 
   @Override

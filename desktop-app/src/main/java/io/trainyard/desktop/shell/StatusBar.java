@@ -5,7 +5,6 @@ import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
@@ -18,11 +17,10 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /**
- * Shows the source of live data, the number of active and waiting runs, the run that ended last,
+ * Shows the state of the cluster, the number of active and waiting runs, the run that ended last,
  * and the current tasks with a button to cancel them.
  */
 final class StatusBar implements AutoCloseable {
@@ -60,6 +58,7 @@ final class StatusBar implements AutoCloseable {
     node.getChildren()
         .addAll(dot, source, counts, lastEndedRun.node(), LabelFactory.spacer(), tasks, copies);
     context.live().status().addListener(changed);
+    context.connection().state().addListener(changed);
     context.connection().snapshot().addListener(changed);
     context.tasks().listed().addListener(tasksChanged);
     refresh();
@@ -71,10 +70,11 @@ final class StatusBar implements AutoCloseable {
   }
 
   void refresh() {
-    ConnectionState state = context.connection().state().get();
-    ClusterView view = context.connection().snapshot().get().cluster();
-    source.setText(sourceText(state));
-    tone(state, view).applyTo(dot);
+    boolean current = context.connection().state().get() instanceof ConnectionState.Connected;
+    ClusterView view = current ? context.connection().snapshot().get().cluster() : null;
+    ClusterCondition condition = ClusterCondition.of(context);
+    source.setText(condition.word() + " · " + facts(condition));
+    condition.tone().applyTo(dot);
     counts.setText(view == null ? "" : texts.get("shell.counts", view.running(), view.queued()));
     lastEndedRun.refresh();
     copies.setText(
@@ -83,38 +83,12 @@ final class StatusBar implements AutoCloseable {
             : texts.get("shell.copies", view.health().copies()) + "  ·  " + view.version());
   }
 
-  private static StatusTone tone(ConnectionState state, @Nullable ClusterView view) {
-    if (state instanceof ConnectionState.Connected) {
-      return view == null ? StatusTone.NEUTRAL : StatusTone.of(view.health().status());
-    }
-    return state instanceof ConnectionState.Lost || state instanceof ConnectionState.Refused
-        ? StatusTone.DANGER
-        : StatusTone.NEUTRAL;
-  }
-
-  private String sourceText(ConnectionState state) {
-    if (state instanceof ConnectionState.NoCluster) {
-      return texts.get("shell.source.nowhere");
-    } else if (state instanceof ConnectionState.Connecting) {
-      return texts.get("shell.source.connecting");
-    } else if (state instanceof ConnectionState.Stopping) {
-      return texts.get("shell.source.stopping");
-    } else if (state instanceof ConnectionState.Refused refused) {
-      return texts.get("shell.refused.title", ClusterNames.subject(context, refused.cluster()));
-    } else if (state instanceof ConnectionState.Lost lost) {
-      String age = texts.formats().ago(lost.since(), context.clock().instant());
-      return texts.get("shell.source.lost", age);
-    }
-    FeedStatus feed = context.live().status().get();
-    if (feed.delayMillis() < 0) {
-      boolean lost = feed.source() == FeedStatus.Source.SSE;
-      return texts.get(lost ? "shell.source.noBroker" : "shell.source.idle");
-    }
-    return switch (feed.source()) {
-      case NONE -> texts.get("shell.source.idle");
-      case KAFKA -> texts.get("shell.source.kafka", feed.delayMillis());
-      case SSE -> texts.get("shell.source.sse", feed.delayMillis());
-    };
+  /** A problem is more important than the delay of the charts. */
+  private String facts(ClusterCondition condition) {
+    long delay = context.live().status().get().delayMillis();
+    return condition.tone() == StatusTone.SUCCESS && delay >= 0
+        ? texts.get("shell.live", delay)
+        : condition.facts();
   }
 
   /** Shows the oldest task and the number of others. */
@@ -144,6 +118,7 @@ final class StatusBar implements AutoCloseable {
   @Override
   public void close() {
     context.live().status().removeListener(changed);
+    context.connection().state().removeListener(changed);
     context.connection().snapshot().removeListener(changed);
     context.tasks().listed().removeListener(tasksChanged);
   }

@@ -5,6 +5,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,21 @@ public record EstimateTexts(Translations texts) {
   /** "91 % (86 to 95)", for tables. */
   public String brief(Estimate estimate) {
     return words("result.brief.", estimate);
+  }
+
+  /** "91 %" or "12,400", below a heading that names the metric. */
+  public String value(Estimate estimate) {
+    return rounded(estimate, estimate.rounded().value());
+  }
+
+  /** "guessing: 20 %". */
+  public String guessing(Estimate estimate) {
+    return texts.get("run.figure.guessing", rounded(estimate, estimate.rounded().baseline()));
+  }
+
+  private String rounded(Estimate estimate, BigDecimal figure) {
+    String text = RoundedEstimate.text(figure, texts.locale());
+    return estimate.score().metric().isShare() ? texts.get("format.percent", text) : text;
   }
 
   /** The heading of a column with {@link #figure}s of classes and numbers. */

@@ -16,9 +16,13 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
     return texts.get("score." + metric.word() + "." + key, arguments);
   }
 
+  /** The only format of a measured score, such as "97.47 %"; that of the command line, too. */
   public String value(double value) {
+    if (!Double.isFinite(value)) {
+      return LocalFormats.NONE;
+    }
     return switch (metric) {
-      case ACCURACY -> texts.formats().fixed(value, 4);
+      case ACCURACY -> texts.get("format.percent", texts.formats().fixed(100 * value, 2));
       case LOSS -> texts.formats().loss(value);
       case ERROR -> texts.formats().amount(value);
     };
@@ -31,10 +35,5 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
     }
     ScoreTexts own = new ScoreTexts(texts, score.metric());
     return (equals(own) ? "" : own.get("word") + " ") + own.value(score.value());
-  }
-
-  /** For small cards. */
-  public String shortValue(double value) {
-    return metric.isShare() ? texts.formats().fixed(value, 3) : value(value);
   }
 }

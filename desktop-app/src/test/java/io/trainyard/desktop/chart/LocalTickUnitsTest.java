@@ -17,7 +17,7 @@ class LocalTickUnitsTest {
 
   @Test
   void labelsLargerTicksInTheLanguage() {
-    LocalTickUnits units = new LocalTickUnits(Locale.GERMANY);
+    LocalTickUnits units = new LocalTickUnits(Locale.GERMANY, false);
     TickUnit larger = units.getLargerTickUnit(units.getCeilingTickUnit(0.04));
 
     assertThat(larger.valueToString(larger.getSize())).isEqualTo("0,1");
@@ -25,7 +25,14 @@ class LocalTickUnitsTest {
 
   /** The label of the smallest tick unit that is at least this large. */
   private static String label(Locale locale, double size) {
-    TickUnit unit = new LocalTickUnits(locale).getCeilingTickUnit(size);
+    TickUnit unit = new LocalTickUnits(locale, false).getCeilingTickUnit(size);
     return unit.valueToString(unit.getSize());
+  }
+
+  @Test
+  void labelsSharesInPercent() {
+    LocalTickUnits units = new LocalTickUnits(Locale.GERMANY, true);
+    assertThat(units.getCeilingTickUnit(0.04).valueToString(0.95)).isEqualTo("95 %");
+    assertThat(units.getCeilingTickUnit(0.004).valueToString(0.975)).isEqualTo("97,5 %");
   }
 }

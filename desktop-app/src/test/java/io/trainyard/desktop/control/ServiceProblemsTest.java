@@ -63,7 +63,9 @@ class ServiceProblemsTest {
 
   @Test
   void leavesTheLossOfAllWorkersToTheCluster() throws Exception {
-    assertThat(problems(REDIS_UP, worker("worker-1", "LOST"))).isEmpty();
+    Dependency none = new Dependency("workers", Health.State.DEGRADED, null, "No worker.");
+    assertThat(problems(none, worker("worker-1", "LOST")))
+        .containsExactly("Problem mit den Workern", "No worker.");
   }
 
   /** Titles and texts of the boxes. */
@@ -73,7 +75,8 @@ class ServiceProblemsTest {
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(workers), List.of(), 0, 0);
     return WindowThread.get(
         () ->
-            ServiceProblems.of(new Translations(Language.GERMAN), cluster).stream()
+            ServiceProblems.detailed(new Translations(Language.GERMAN), cluster).stream()
+                .map(ServiceProblems.Entry::box)
                 .flatMap(box -> box.getChildren().stream())
                 .flatMap(node -> node instanceof Label label ? Stream.of(label) : Stream.empty())
                 .map(Label::getText)

@@ -47,6 +47,8 @@ class SteeringFieldsTest {
     fields.rate().setText("5");
 
     assertThat(fields.hint().getText()).startsWith("Training diverges above 1");
+    assertThat(fields.unusable().get()).isTrue();
+    fields.anyway().setSelected(true);
     assertThat(fields.unusable().get()).isFalse();
     assertThat(fields.request()).isEqualTo(new SteerRequest(5.0, null));
   }
@@ -66,5 +68,21 @@ class SteeringFieldsTest {
   void hasNothingToSendAtFirst() throws Exception {
     assertThat(fields().unusable().get()).isTrue();
     assertThat(fields().hint().getText()).isEmpty();
+  }
+
+  @Test
+  void eachLargeRaiseHasToBeAccepted() throws Exception {
+    SteeringFields fields = fields();
+    fields.rate().setText("0.01");
+    assertThat(fields.anyway().isVisible()).isFalse();
+    assertThat(fields.unusable().get()).isFalse();
+
+    fields.rate().setText("0.5");
+    assertThat(fields.hint().getText()).isEqualTo("500 times the present rate can ruin the model.");
+    fields.anyway().setSelected(true);
+    fields.rate().setText("0.9");
+
+    assertThat(fields.anyway().isVisible()).isTrue();
+    assertThat(fields.unusable().get()).isTrue();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -94,5 +95,28 @@ class RunEndNotifierTest {
     assertThat(shown.get(1).topic()).isEqualTo(shown.get(0).topic());
     assertThat(shown.get(1).title()).isEqualTo("2 runs have ended");
     assertThat(shown.get(1).text()).startsWith("1 failed, 1 cancelled.");
+  }
+
+  @Test
+  void runsOfDifferentDatasetsAreNeitherRankedNorCompared() {
+    RunView other = SampleRuns.run("b", RunState.SUCCEEDED, run -> run.put("datasetId", "other"));
+
+    new RunEndNotifications(window.context(cluster, folder))
+        .showSeveral(List.of(SampleRuns.estimated("a", 0.8, 0.99), other));
+
+    assertThat(window.notifications().get(0).text()).isEqualTo("2 succeeded.");
+    assertThat(window.notifications().get(0).actions().get(0).label()).isEqualTo("Show runs");
+  }
+
+  @Test
+  void guessingIsNoSuccessInTheSummaryOrTheStatusBar() {
+    PageContext context = window.context(cluster, folder);
+
+    new RunEndNotifications(context)
+        .showSeveral(List.of(SampleRuns.estimated("a", 0.8, 0.99), guessing("b")));
+
+    assertThat(window.notifications().get(0).text()).startsWith("1 succeeded, 1 near chance.");
+    assertThat(RunEndNotifier.title(context.texts(), guessing("b")))
+        .isEqualTo("b is not clearly better than guessing");
   }
 }

@@ -34,7 +34,7 @@ class SideBarTest {
   @Test
   void isUpOnlyIfAllWorkersAre() throws Exception {
     assertThat(textsWith("UP", "UP")).contains("Up", "2 workers");
-    assertThat(textsWith("UP", "LOST")).contains("Degraded", "1 of 2 workers");
+    assertThat(textsWith("UP", "LOST")).contains("Degraded", "Problem with w");
   }
 
   /** The texts of the side bar if the workers have these states. */

@@ -22,7 +22,7 @@ class EstimateTextsTest {
 
     assertThat(english.figure(error, null)).isEqualTo("error 12,400");
     assertThat(german.figure(error, null)).isEqualTo("Fehler 12.400");
-    assertThat(english.figure(null, ScoreMetric.ACCURACY.of(0.5))).isEqualTo("0.5000");
+    assertThat(english.figure(null, ScoreMetric.ACCURACY.of(0.5))).isEqualTo("50.00 %");
   }
 
   @Test

@@ -20,7 +20,7 @@ class ScoreTextsTest {
 
   @Test
   void formatsEachMetricInItsOwnWay() {
-    assertThat(new ScoreTexts(english, ScoreMetric.ACCURACY).value(0.5)).isEqualTo("0.5000");
+    assertThat(new ScoreTexts(english, ScoreMetric.ACCURACY).value(0.5)).isEqualTo("50.00 %");
     assertThat(new ScoreTexts(english, ScoreMetric.LOSS).value(12.34)).isEqualTo("12.3");
   }
 
@@ -28,7 +28,7 @@ class ScoreTextsTest {
   void namesAScoreThatDoesNotFitTheHeading() {
     ScoreTexts heading = ScoreTexts.usual(new Translations(Language.GERMAN));
 
-    assertThat(heading.value(ScoreMetric.ACCURACY.of(0.5))).isEqualTo("0,5000");
+    assertThat(heading.value(ScoreMetric.ACCURACY.of(0.5))).isEqualTo("50,00 %");
     assertThat(heading.value(ScoreMetric.LOSS.of(0.5))).isEqualTo("Verlust 0,500");
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
@@ -57,6 +58,20 @@ class TranslationsTest {
     assertThat(texts())
         .filteredOn(text -> text.contains("{"))
         .noneMatch(text -> text.replace("''", "").contains("'"));
+  }
+
+  @Test
+  void onlyThePageOfTheServicesNamesTheirProgramsAndParts() throws IOException {
+    Pattern internal = Pattern.compile("(?i)kafka|cassandra|\\bredis|broker|chunk|partition");
+    Pattern ofServices =
+        Pattern.compile("services\\..*|reason\\.(KAFKA|CASSANDRA|REDIS|COPIES)_.*");
+    for (String ending : List.of(".properties", "_de.properties")) {
+      for (Path file : bundles(ending)) {
+        assertThat(load(file).entrySet())
+            .filteredOn(text -> !ofServices.matcher((String) text.getKey()).matches())
+            .noneMatch(text -> internal.matcher((String) text.getValue()).find());
+      }
+    }
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.trainyard.cli;
 
-import java.io.IOException;
-import java.net.URI;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
@@ -14,6 +12,8 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

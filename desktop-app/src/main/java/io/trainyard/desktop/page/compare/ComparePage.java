@@ -82,8 +82,10 @@ public final class ComparePage implements SelectedRunsPage {
     hint.setWrapText(true);
     tableScroll.setFitToWidth(true);
     tableScroll.getStyleClass().add("facts-pane");
+    PanelCard score = card(curves.score());
+    score.tools(factory.smoothing(score, 0));
     HBox charts =
-        new HBox(card(curves.loss(), factory.buttons().toArray(Node[]::new)), card(curves.score()));
+        new HBox(card(curves.loss()).tools(factory.buttons().toArray(Node[]::new)), score);
     charts.getStyleClass().add("run-columns");
     charts.setPrefHeight(440);
     charts.setMinHeight(200);
@@ -112,9 +114,8 @@ public final class ComparePage implements SelectedRunsPage {
         .forEach(page.getStylesheets()::add);
   }
 
-  private Node card(LiveChart chart, Node... tools) {
-    PanelCard card =
-        new PanelCard(chart.titling(LabelFactory.of("", "card-title"))).tools(tools).body(chart);
+  private PanelCard card(LiveChart chart) {
+    PanelCard card = new PanelCard(chart.titling(LabelFactory.of("", "card-title"))).body(chart);
     card.setPrefWidth(400);
     HBox.setHgrow(card, Priority.ALWAYS);
     return card;

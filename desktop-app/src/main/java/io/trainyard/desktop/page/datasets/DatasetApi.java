@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -18,8 +17,6 @@ interface DatasetApi {
   UploadList uploads();
 
   SampleList samples(String dataset);
-
-  ChunkMap chunks(String dataset);
 
   StagedUpload stage(NewDataset dataset, TransferProgress progress);
 
@@ -48,11 +45,6 @@ interface DatasetApi {
       @Override
       public SampleList samples(String dataset) {
         return clusterConnection.client().datasets().samples(dataset);
-      }
-
-      @Override
-      public ChunkMap chunks(String dataset) {
-        return clusterConnection.client().datasets().chunks(dataset);
       }
 
       @Override

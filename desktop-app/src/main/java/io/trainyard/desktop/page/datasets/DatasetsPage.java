@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -60,10 +59,10 @@ public final class DatasetsPage implements Page {
   private final UploadOptionsPane uploadOptions;
   private final DatasetSamplesView samples = new DatasetSamplesView();
   private final ClassBalanceBars balance;
-  private final ChunkCopiesView chunks;
+
   private final DatasetDetailsCard details;
   private final TitledCard balanceCard;
-  private final TitledCard chunksCard;
+
   private final HBox middle;
   private final Timeline refreshTimer =
       new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
@@ -83,24 +82,23 @@ public final class DatasetsPage implements Page {
     this.title = new ReadOnlyStringWrapper(texts.get("datasets.title"));
     this.uploadOptions = new UploadOptionsPane(texts, this::upload);
     this.balance = new ClassBalanceBars(texts);
-    this.chunks = new ChunkCopiesView(texts);
+
     this.details = new DatasetDetailsCard(viewModel, datasetTexts, context.navigation());
     this.add = Buttons.primary(Material2AL.ADD, texts.get("datasets.add"), this::pickFile);
     this.addFolder =
         Buttons.of(Material2OutlinedAL.FOLDER, texts.get("datasets.addFolder"), this::pickFolder);
     this.balanceCard = new TitledCard(texts.get("datasets.balance"), balance.node());
 
-    this.chunksCard = new TitledCard(texts.get("datasets.where"), chunks.node());
-    this.middle = new HBox(16, balanceCard, chunksCard);
+    this.middle = new HBox(16, balanceCard);
     build();
     bind();
   }
 
   private void build() {
     HBox.setHgrow(balanceCard, Priority.ALWAYS);
-    HBox.setHgrow(chunksCard, Priority.ALWAYS);
+
     balanceCard.setPrefWidth(360);
-    chunksCard.setPrefWidth(360);
+
     middle.setPrefHeight(290);
     VBox.setVgrow(details.node(), Priority.ALWAYS);
     // In a low window, the cards keep their height and the column scrolls.
@@ -126,7 +124,7 @@ public final class DatasetsPage implements Page {
     viewModel.selected().addListener((o, before, now) -> showSelected());
     viewModel.loaded().addListener((o, before, now) -> showSelected());
     viewModel.samples().addListener((o, before, now) -> now.ifPresent(this::showSamples));
-    viewModel.chunks().addListener((o, before, now) -> now.ifPresent(chunks::show));
+
     viewModel
         .entries()
         .addListener(
@@ -157,7 +155,7 @@ public final class DatasetsPage implements Page {
     if (entry instanceof DatasetEntry.Stored dataset) {
       right.getChildren().setAll(head, middle, details.node());
       showLabel(dataset);
-      showStored(dataset.view());
+      showStored();
     } else {
       right.getChildren().setAll(details.node());
     }
@@ -183,13 +181,10 @@ public final class DatasetsPage implements Page {
     }
   }
 
-  private void showStored(DatasetView view) {
-    chunksCard.note().setText(texts.get("datasets.chunks", view.chunks()));
+  private void showStored() {
+
     if (viewModel.samples().get().isEmpty()) {
       samples.clear();
-    }
-    if (viewModel.chunks().get().isEmpty()) {
-      chunks.clear();
     }
   }
 

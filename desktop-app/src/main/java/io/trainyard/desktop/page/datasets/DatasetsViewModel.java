@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
-import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -45,8 +44,7 @@ final class DatasetsViewModel {
       new ReadOnlyObjectWrapper<>(Optional.empty());
   private final ReadOnlyObjectWrapper<Optional<SampleList>> samples =
       new ReadOnlyObjectWrapper<>(Optional.empty());
-  private final ReadOnlyObjectWrapper<Optional<ChunkMap>> chunks =
-      new ReadOnlyObjectWrapper<>(Optional.empty());
+
   private final ReadOnlyBooleanWrapper loaded = new ReadOnlyBooleanWrapper(false);
   private final List<DatasetEntry.Uploading> uploading = new ArrayList<>();
   private final List<DatasetEntry.Failed> failed = new ArrayList<>();
@@ -95,11 +93,6 @@ final class DatasetsViewModel {
     return samples.getReadOnlyProperty();
   }
 
-  /** Chunk locations of the selected dataset, once loaded. */
-  ReadOnlyObjectProperty<Optional<ChunkMap>> chunks() {
-    return chunks.getReadOnlyProperty();
-  }
-
   /** Whether the list of datasets has been loaded. */
   ReadOnlyBooleanProperty loaded() {
     return loaded.getReadOnlyProperty();
@@ -122,7 +115,7 @@ final class DatasetsViewModel {
     stored = listing.stored();
     stagedUploads = listing.waiting();
     loaded.set(true);
-    selected.get().ifPresent(this::loadChunkMap);
+
     updateEntries();
   }
 
@@ -169,11 +162,10 @@ final class DatasetsViewModel {
   /** Selects an entry; null selects nothing. */
   void select(@Nullable DatasetEntry entry) {
     samples.set(Optional.empty());
-    chunks.set(Optional.empty());
+
     selected.set(Optional.ofNullable(entry));
     if (entry instanceof DatasetEntry.Stored dataset) {
       loadSamples(dataset);
-      loadChunkMap(dataset);
     }
   }
 
@@ -188,22 +180,6 @@ final class DatasetsViewModel {
                   }
                 })
             .onFailure(failure -> failureListener.accept(texts.get("datasets.samples"), failure)));
-  }
-
-  private void loadChunkMap(DatasetEntry entry) {
-    if (entry instanceof DatasetEntry.Stored dataset) {
-      tasks.start(
-          BackgroundTask.unlisted(
-                  texts.get("datasets.where"), progress -> api.chunks(dataset.view().id()))
-              .onSuccess(
-                  answer -> {
-                    if (isSelected(dataset)) {
-                      chunks.set(Optional.of(answer));
-                    }
-                  })
-              // Keeps the last known state; a banner reports a lost connection.
-              .onFailure(failure -> {}));
-    }
   }
 
   private boolean isSelected(DatasetEntry entry) {

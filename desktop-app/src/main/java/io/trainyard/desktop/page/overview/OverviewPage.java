@@ -52,7 +52,7 @@ public final class OverviewPage implements Page {
   private final VBox left = new VBox(16);
   private final VBox page = new VBox();
   private final ScrollPane node;
-  private final ChangeListener<ClusterSnapshot> clusterListener = (o, before, now) -> show(now);
+  private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final Timeline redrawTimer = new Timeline();
   private boolean isNarrow;
 
@@ -100,7 +100,8 @@ public final class OverviewPage implements Page {
     }
   }
 
-  private void show(ClusterSnapshot snapshot) {
+  private void refresh() {
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
     OverviewViewModel viewModel = OverviewViewModel.of(snapshot.runs(), snapshot.searches());
     active.show(viewModel.active());
     ClickableNode.updateKeepingFocus(waiting, () -> showWaiting(viewModel.waiting()));
@@ -179,13 +180,15 @@ public final class OverviewPage implements Page {
   @Override
   public void onShown() {
     context.connection().snapshot().addListener(clusterListener);
-    show(context.connection().snapshot().get());
+    context.connection().state().addListener(clusterListener);
+    refresh();
     redrawTimer.play();
   }
 
   @Override
   public void onHidden() {
     context.connection().snapshot().removeListener(clusterListener);
+    context.connection().state().removeListener(clusterListener);
     redrawTimer.stop();
     active.clear();
   }

@@ -98,7 +98,7 @@ final class RunCard extends VBox {
     // The metrics of a long run need a moment to load.
     RunProgress reported = run.progress();
     loss.show(formats.loss(firstKnown(metrics.loss(), reported == null ? null : reported.loss())));
-    score.show(new ScoreTexts(texts, run.scoreMetric()).shortValue(metrics.score()));
+    score.show(new ScoreTexts(texts, run.scoreMetric()).value(metrics.score()));
     Double reportedSpeed = reported == null ? null : reported.imagesPerSecond();
     double images =
         run.state() == RunState.RUNNING

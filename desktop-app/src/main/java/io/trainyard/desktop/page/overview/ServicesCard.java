@@ -2,10 +2,9 @@ package io.trainyard.desktop.page.overview;
 
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ServiceProblems;
@@ -13,15 +12,16 @@ import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.ServiceNames;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.ServiceKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -47,7 +47,9 @@ final class ServicesCard {
   ServicesCard(PageContext context) {
     this.context = context;
     this.texts = context.texts();
-    this.card = new TitledCard(texts.get("overview.services"), lines, notes);
+    Hyperlink details = new Hyperlink(texts.get("overview.details"));
+    details.setOnAction(event -> context.navigation().open(PageName.SERVICES));
+    this.card = new TitledCard(texts.get("overview.services"), lines, notes).withAction(details);
     setWide(false);
   }
 
@@ -70,47 +72,55 @@ final class ServicesCard {
       return;
     }
     for (Health.Dependency dependency : view.health().dependencies()) {
-      if (dependency.status() != Health.State.UP || !CHECKS.contains(dependency.name())) {
-        lines.getChildren().add(dependency(dependency, snapshot));
+      if (view.problems().contains(dependency) || !CHECKS.contains(dependency.name())) {
+        lines.getChildren().add(dependency(dependency));
       }
     }
     for (WorkerView worker : view.workers()) {
       lines.getChildren().add(worker(worker, snapshot));
     }
-    notes.getChildren().addAll(ServiceProblems.of(texts, view));
-    if (view.health().copies() < 2) {
-      notes.getChildren().add(LabelFactory.wrapped(texts.get("overview.oneCopy"), "caption"));
+    if (isCurrent()) {
+      ServiceProblems.plain(texts, view).forEach(problem -> notes.getChildren().add(problem.box()));
     }
   }
 
-  private Node dependency(Health.Dependency dependency, ClusterSnapshot snapshot) {
-    KafkaStatus kafka = snapshot.kafka();
-    String fact =
-        dependency.name().equals(ServiceKind.KAFKA.label()) && kafka != null
-            ? texts.get("overview.brokers", kafka.brokers().size())
-            : "";
+  private boolean isCurrent() {
+    return context.connection().state().get() instanceof ConnectionState.Connected;
+  }
+
+  private Node dependency(Health.Dependency dependency) {
+    String name =
+        texts
+            .find("health.name." + dependency.name())
+            .orElseGet(() -> ServiceNames.title(texts, dependency.name()));
     Double millis = dependency.latencyMillis();
     String latency = millis == null ? "" : texts.formats().millis(millis);
     String word = dependency.status().name().toLowerCase(Locale.ROOT);
-    return line(
-        ServiceNames.title(texts, dependency.name()),
-        fact,
-        latency,
-        StatusTone.of(dependency.status()),
-        texts.get("health." + word));
+    return current(
+        name, "", latency, StatusTone.of(dependency.status()), texts.get("health." + word));
   }
 
   private Node worker(WorkerView worker, ClusterSnapshot snapshot) {
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
-    String word = texts.get(activity.key());
-    if (!worker.isUp()) {
-      return line(worker.workerId(), lastSeen(worker), "", StatusTone.DANGER, word);
-    }
-    RunProgress run = worker.run();
-    Double images = run == null ? null : run.imagesPerSecond();
-    String speed = images == null ? "" : texts.get("overview.perSecond", Math.round(images));
-    String fact = activity.run().orElseGet(() -> texts.get("overview.free"));
-    return line(worker.workerId(), fact, speed, StatusTone.SUCCESS, word);
+    String fact =
+        switch (activity.state()) {
+          case LOST, UNKNOWN -> lastSeen(worker);
+          case IDLE, BUSY, HELPING -> activity.run().orElseGet(() -> texts.get("overview.free"));
+        };
+    String speed =
+        activity
+            .speed()
+            .map(items -> texts.get("overview.perSecond", Math.round(items)))
+            .orElse("");
+    return current(
+        worker.workerId(), fact, speed, StatusTone.of(activity.state()), texts.get(activity.key()));
+  }
+
+  /** Without an answer of the cluster, the last known state would look like the present one. */
+  private Node current(String name, String fact, String latency, StatusTone tone, String word) {
+    return isCurrent()
+        ? line(name, fact, latency, tone, word)
+        : line(name, "", "", StatusTone.NEUTRAL, texts.get("health.unknown"));
   }
 
   private String lastSeen(WorkerView worker) {

@@ -7,6 +7,7 @@ import io.trainyard.desktop.chart.PlainChart;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
@@ -98,7 +99,7 @@ final class ThresholdView extends HBox {
             shown.positive(),
             formats.percent(at.recall()),
             at.givesPositive() ? formats.percent(at.precision()) : LocalFormats.NONE,
-            formats.percent(at.accuracy())));
+            ScoreTexts.usual(texts).value(at.accuracy())));
     stored.setText(
         texts.get("result.threshold.stored", formats.percent(viewModel.threshold().get())));
     store.setDisable(viewModel.busy().get() || threshold() == viewModel.threshold().get());

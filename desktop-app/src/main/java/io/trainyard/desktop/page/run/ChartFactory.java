@@ -3,15 +3,23 @@ package io.trainyard.desktop.page.run;
 import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.SharedChartSettings;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Label;
+import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.Region;
 
 /** Creates the charts of a page and the buttons that control all of them. */
 public record ChartFactory(PageContext context, SharedChartSettings chartSettings) {
+  private static final double MAX_SMOOTHING = 0.99;
+  private static final double NAME_WIDTH = 70;
 
   public LiveChart chart(LiveChart.Config config) {
     return new LiveChart(
@@ -40,5 +48,33 @@ public record ChartFactory(PageContext context, SharedChartSettings chartSetting
     List<ButtonBase> all = List.of(logarithmic, time, reset);
     all.forEach(button -> button.getStyleClass().add("tool"));
     return all;
+  }
+
+  /** The slider for the smoothing, shown in a card above a width, and its name if that fits. */
+  public Node[] smoothing(Region card, double leastWidth) {
+    Label name = LabelFactory.of(context.texts().get("run.smoothing.name"), "card-note");
+    name.visibleProperty().bind(card.widthProperty().greaterThan(leastWidth + NAME_WIDTH));
+    name.managedProperty().bind(name.visibleProperty());
+    Slider slider = slider(context.texts());
+    slider.visibleProperty().bind(card.widthProperty().greaterThan(leastWidth));
+    slider.managedProperty().bind(slider.visibleProperty());
+    return new Node[] {name, slider};
+  }
+
+  private Slider slider(Translations texts) {
+    Slider slider = new Slider(0, MAX_SMOOTHING, chartSettings.smoothing().get());
+    slider.valueProperty().bindBidirectional(chartSettings.smoothing());
+    slider.setAccessibleText(texts.get("run.smoothing.name"));
+    slider.setBlockIncrement(0.05);
+    slider.getStyleClass().add("smoothing");
+    Tooltip tooltip = new Tooltip();
+    tooltip
+        .textProperty()
+        .bind(
+            chartSettings
+                .smoothing()
+                .map(v -> texts.get("run.smoothing", texts.formats().fixed(v.doubleValue(), 2))));
+    slider.setTooltip(tooltip);
+    return slider;
   }
 }

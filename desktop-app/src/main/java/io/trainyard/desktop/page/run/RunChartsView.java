@@ -17,9 +17,6 @@ import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
-import javafx.scene.control.Slider;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +29,12 @@ final class RunChartsView extends HBox implements AutoCloseable {
   private static final int TRAINING = 0;
   private static final int VALIDATION = 1;
   private static final int OTHERS = 2;
-  private static final double MAX_SMOOTHING = 0.99;
 
-  /** Below this width, there is no space for the name of the smoothing. */
-  private static final double NARROW = 500;
-
-  private static final double VERY_NARROW = 430;
+  /** Below this width, the tabs leave no space for the smoothing. */
+  private static final double NARROW = 430;
 
   private final PageContext context;
   private final Translations texts;
-  private final SharedChartSettings chartSettings;
   private final ChartFactory factory;
   private final LiveChart loss;
   private final LiveChart score;
@@ -54,7 +47,6 @@ final class RunChartsView extends HBox implements AutoCloseable {
   RunChartsView(PageContext context, SharedChartSettings chartSettings) {
     this.context = context;
     this.texts = context.texts();
-    this.chartSettings = chartSettings;
     this.factory = new ChartFactory(context, chartSettings);
     this.loss = factory.chart(config(new ScoreTexts(texts, ScoreMetric.LOSS)));
     this.score = factory.chart(config(ScoreTexts.usual(texts)));
@@ -77,6 +69,7 @@ final class RunChartsView extends HBox implements AutoCloseable {
     return factory.chart(
         new LiveChart.Config(
             texts.get("run.chart." + key),
+            texts.get("run.chart." + key + ".axis"),
             texts.get("run.chart." + key + ".empty"),
             ValueAxisRange.FROM_ZERO,
             value -> texts.formats().integer(Math.round(value)),
@@ -92,33 +85,10 @@ final class RunChartsView extends HBox implements AutoCloseable {
         .body(loss);
   }
 
-  private Slider smoothing() {
-    Slider slider = new Slider(0, MAX_SMOOTHING, chartSettings.smoothing().get());
-    slider.valueProperty().bindBidirectional(chartSettings.smoothing());
-    slider.setAccessibleText(texts.get("run.smoothing.name"));
-    slider.setBlockIncrement(0.05);
-    slider.getStyleClass().add("smoothing");
-    Tooltip tooltip = new Tooltip();
-    tooltip
-        .textProperty()
-        .bind(
-            chartSettings
-                .smoothing()
-                .map(v -> texts.get("run.smoothing", texts.formats().fixed(v.doubleValue(), 2))));
-    slider.setTooltip(tooltip);
-    return slider;
-  }
-
   private PanelCard otherCard() {
     CardTabs choice = new CardTabs();
     PanelCard card = new PanelCard(choice);
-    Label name = LabelFactory.of(texts.get("run.smoothing.name"), "card-note");
-    name.visibleProperty().bind(card.widthProperty().greaterThan(NARROW));
-    name.managedProperty().bind(name.visibleProperty());
-    Slider slider = smoothing();
-    slider.visibleProperty().bind(card.widthProperty().greaterThan(VERY_NARROW));
-    slider.managedProperty().bind(slider.visibleProperty());
-    card.tools(name, slider);
+    card.tools(factory.smoothing(card, NARROW));
     score.titling(choice.add("", () -> select(card, score)));
     choice.add(texts.get("run.chart.throughput"), () -> select(card, throughput));
     choice.add(texts.get("run.chart.cpu"), () -> select(card, processor));

@@ -47,7 +47,7 @@ final class RunConfirmations {
     List<Node> nodes =
         new ArrayList<>(ConfirmationBar.field(texts.get("run.steer.rate"), fields.rate()));
     nodes.addAll(ConfirmationBar.field(texts.get("run.steer.epochs"), fields.epochs()));
-    nodes.add(fields.hint());
+    nodes.addAll(List.of(fields.hint(), fields.anyway()));
     Button yes = new Button(texts.get("run.steer.yes"));
     yes.getStyleClass().add("primary");
     yes.disableProperty().bind(fields.unusable());

@@ -11,6 +11,7 @@ import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Extremes;
 import io.trainyard.desktop.chart.PointSeries.Point;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
@@ -129,13 +130,26 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
 
   private KeyFigure score() {
     ScoreTexts scores = new ScoreTexts(texts, run.scoreMetric());
+    RunResult result = run.result();
+    return result == null ? validationScore(scores) : finalScore(scores, result);
+  }
+
+  /** The validation score has chosen the network, so it would flatter a finished model. */
+  private KeyFigure finalScore(ScoreTexts scores, RunResult result) {
+    EstimateTexts words = new EstimateTexts(texts);
+    return EstimateTexts.of(run)
+        .map(
+            estimate ->
+                new KeyFigure(
+                    scores.get("expected"), words.value(estimate), words.guessing(estimate)))
+        .orElseGet(() -> new KeyFigure(scores.get("test"), scores.value(result.testScore()), ""));
+  }
+
+  private KeyFigure validationScore(ScoreTexts scores) {
     PointSeries series = telemetry.validationScore();
     Point last = series.last();
-    RunResult result = run.result();
     String caption = noEpoch();
-    if (result != null) {
-      caption = texts.get("run.figure.test", scores.value(result.testScore()));
-    } else if (series.size() > 1 && last != null) {
+    if (series.size() > 1 && last != null) {
       double change = last.value() - series.get(series.size() - 2).value();
       String signed = (change < 0 ? "−" : "+") + scores.value(Math.abs(change));
       caption = texts.get("run.figure.change", signed);

@@ -140,7 +140,8 @@ public final class RunPage implements SelectedRunsPage {
       part.managedProperty().bind(part.visibleProperty());
       part.setVisible(false);
     }
-    page.getChildren().addAll(confirmationBar, resultBar, buildViews());
+    page.getChildren()
+        .addAll(confirmationBar, new RateUndoBar(texts, viewModel), resultBar, buildViews());
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
@@ -15,6 +16,7 @@ import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -200,6 +202,18 @@ public final class RunViewModel implements AutoCloseable {
   /** Creates a run with the same settings and opens it. */
   public void retry() {
     createRun("run.action.retry", RunsClient::retry);
+  }
+
+  /** Sets the learning rate back. A run that has diverged goes on from its best network. */
+  public void undoRateChange() {
+    RunView now = run.get();
+    if (now != null && RateChange.hasDiverged(now)) {
+      int left =
+          EarlyStopping.plannedEpochs(now) - Objects.requireNonNull(now.checkpoint()).epoch();
+      continueRun(new ContinueRequest(Math.max(1, left)));
+    } else if (now != null) {
+      RateChange.undoable(now).ifPresent(change -> steer(new SteerRequest(change.from(), null)));
+    }
   }
 
   /** Creates a run that continues this one and opens it. */

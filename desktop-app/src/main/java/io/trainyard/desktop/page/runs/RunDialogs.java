@@ -83,7 +83,8 @@ final class RunDialogs {
             steering.rate(),
             LabelFactory.of(texts.get("runs.epochsInAll"), "field-label"),
             steering.epochs(),
-            steering.hint());
+            steering.hint(),
+            steering.anyway());
     String title = texts.get("runs.steerTitle", RunTexts.name(run));
     showForm(over, title, fields, steering::request, then)
         .disableProperty()

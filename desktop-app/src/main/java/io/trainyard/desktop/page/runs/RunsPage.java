@@ -98,7 +98,7 @@ public final class RunsPage implements Page {
             texts.get("runs.title"),
             rows,
             new RunsTableColumns(context, rows, curves, charted).all());
-    this.tablePreferences = new RunsTablePreferences(context.preferences(), table.node());
+    this.tablePreferences = new RunsTablePreferences(context.preferences(), table);
     RunSettings settings =
         new RunSettings(texts, () -> context.connection().snapshot().get().datasets());
     this.content =

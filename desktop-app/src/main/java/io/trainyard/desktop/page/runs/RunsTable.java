@@ -20,9 +20,11 @@ final class RunsTable {
   private static final double ROW_HEIGHT = 40;
 
   private final TableView<RunRow> node = new TableView<>();
+  private final FittingColumns fitting;
 
   RunsTable(String title, RunRows rows, List<TableColumn<RunRow, ?>> columns) {
     node.getColumns().setAll(columns);
+    fitting = new FittingColumns(node);
     node.setId("runs-table");
     node.setFixedCellSize(ROW_HEIGHT);
     node.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
@@ -51,6 +53,10 @@ final class RunsTable {
             .map(column -> ((RunColumn) column).order())
             .reduce(Comparator::thenComparing)
             .orElse(null));
+  }
+
+  FittingColumns fitting() {
+    return fitting;
   }
 
   TableView<RunRow> node() {
@@ -95,7 +101,11 @@ final class RunsTable {
             column -> {
               CheckMenuItem item = new CheckMenuItem(column.getText());
               item.selectedProperty().bindBidirectional(column.visibleProperty());
-              item.setOnAction(event -> onChange.run());
+              item.setOnAction(
+                  event -> {
+                    fitting.chosen(column);
+                    onChange.run();
+                  });
               return (MenuItem) item;
             })
         .toList();

@@ -16,10 +16,12 @@ final class RunsTablePreferences {
 
   private final DesktopSettingsStore preferences;
   private final TableView<RunRow> table;
+  private final FittingColumns fitting;
 
-  RunsTablePreferences(DesktopSettingsStore preferences, TableView<RunRow> table) {
+  RunsTablePreferences(DesktopSettingsStore preferences, RunsTable runs) {
     this.preferences = preferences;
-    this.table = table;
+    this.table = runs.node();
+    this.fitting = runs.fitting();
   }
 
   /** The layout as saved in desktop.json; columns are identified by id. */
@@ -29,14 +31,16 @@ final class RunsTablePreferences {
       List<String> hidden,
       @Nullable String sortedBy,
       boolean descending,
-      RunFilter filter) {
+      RunFilter filter,
+      List<String> wanted) {
     static final TableLayout FIRST =
-        new TableLayout(List.of(), Map.of(), List.of(), null, false, RunFilter.ALL);
+        new TableLayout(List.of(), Map.of(), List.of(), null, false, RunFilter.ALL, List.of());
 
     TableLayout {
       order = order == null ? List.of() : List.copyOf(order);
       widths = widths == null ? Map.of() : Map.copyOf(widths);
       hidden = hidden == null ? List.of() : List.copyOf(hidden);
+      wanted = wanted == null ? List.of() : List.copyOf(wanted);
       filter = filter == null ? RunFilter.ALL : filter;
     }
   }
@@ -48,6 +52,7 @@ final class RunsTablePreferences {
       return layout.filter();
     }
     List<TableColumn<RunRow, ?>> columns = new ArrayList<>(table.getColumns());
+    fitting.wanted().addAll(layout.wanted());
     columns.sort(Comparator.comparingInt(column -> position(layout, column)));
     table.getColumns().setAll(columns);
     for (TableColumn<RunRow, ?> column : columns) {
@@ -80,12 +85,10 @@ final class RunsTablePreferences {
         new TableLayout(
             table.getColumns().stream().map(TableColumn::getId).toList(),
             widths,
-            table.getColumns().stream()
-                .filter(column -> !column.isVisible())
-                .map(TableColumn::getId)
-                .toList(),
+            table.getColumns().stream().filter(fitting::isHidden).map(TableColumn::getId).toList(),
             sorted == null ? null : sorted.getId(),
             sorted != null && sorted.getSortType() == TableColumn.SortType.DESCENDING,
-            filter));
+            filter,
+            List.copyOf(fitting.wanted())));
   }
 }

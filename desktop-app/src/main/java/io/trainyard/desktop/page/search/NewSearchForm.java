@@ -4,6 +4,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FormField;
@@ -55,6 +56,7 @@ final class NewSearchForm {
   private final VariedHyperparameterRows rows;
   private final Button start;
   private final Label problem = LabelFactory.wrapped("", "field-hint", "wrong");
+  private final Label forecast = LabelFactory.wrapped("", "muted");
   private final ScrollPane node;
   private boolean sending;
 
@@ -105,13 +107,15 @@ final class NewSearchForm {
     start.setId("start-search");
     start.setMaxWidth(Double.MAX_VALUE);
     start.setDefaultButton(true);
+    forecast.setId("search-forecast");
+    forecast.setMinHeight(Label.USE_PREF_SIZE);
     problem.managedProperty().bind(problem.textProperty().isNotEmpty());
     HBox limits = new HBox(12, runsField, minutesField);
     runsField.setPrefWidth(130);
     minutesField.setPrefWidth(130);
     TitledCard how = new TitledCard(texts.get("search.how"), methods.node(), limits, nameField);
     VBox.setVgrow(how, Priority.ALWAYS);
-    VBox side = new VBox(16, new VBox(8, start, problem), how);
+    VBox side = new VBox(16, new VBox(8, start, forecast, problem), how);
     side.setMinWidth(SIDE_WIDTH);
     side.setPrefWidth(SIDE_WIDTH);
     side.setMaxWidth(SIDE_WIDTH);
@@ -233,6 +237,9 @@ final class NewSearchForm {
   private void updateStart() {
     boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
     start.setDisable(!form.isValid() || sending || !up);
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    forecast.setText(
+        form.spec().map(spec -> new SearchForecast(texts, spec, snapshot).text()).orElse(""));
   }
 
   private void start() {

@@ -10,6 +10,7 @@ import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.desktop.control.ModelOption;
 import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.control.SettingCheck;
@@ -71,7 +72,8 @@ final class NewSearchViewModel {
     check();
   }
 
-  private void vary(HyperparameterDefinition<?> hyperparameter) {
+  /** Varies one more hyperparameter. */
+  void vary(HyperparameterDefinition<?> hyperparameter) {
     varied.add(new VariedHyperparameter(hyperparameter, proposals()));
   }
 
@@ -161,11 +163,6 @@ final class NewSearchViewModel {
     return varied;
   }
 
-  /** Varies one more hyperparameter, the first that is not varied yet. */
-  void add() {
-    free().stream().findFirst().ifPresent(this::vary);
-  }
-
   /** The hyperparameters of the model type that are not varied yet. */
   List<HyperparameterDefinition<?>> free() {
     Set<String> taken = varied.stream().map(VariedHyperparameter::key).collect(Collectors.toSet());
@@ -208,6 +205,11 @@ final class NewSearchViewModel {
         && !isUnsuitable(model.get())
         && runsError().isEmpty()
         && minutesError().isEmpty();
+  }
+
+  /** The search as the cluster would complete it; empty while the input is invalid. */
+  Optional<SearchSpec> spec() {
+    return isValid() ? Optional.of(request().toSpec(null)) : Optional.empty();
   }
 
   /** The request to submit. Call it only if the input is valid. */

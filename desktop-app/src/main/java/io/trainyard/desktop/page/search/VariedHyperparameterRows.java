@@ -1,13 +1,15 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.desktop.control.Buttons;
+import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.desktop.control.LabelFactory;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** The hyperparameters that a new search varies, and a button that adds one. */
@@ -16,13 +18,13 @@ final class VariedHyperparameterRows {
   private final SearchTexts searchTexts;
   private final VBox rows = new VBox(10);
   private final Label error = LabelFactory.wrapped("", "field-hint", "wrong");
-  private final Button add;
+  private final MenuButton add;
   private final VBox node;
 
   VariedHyperparameterRows(NewSearchViewModel form, SearchTexts searchTexts) {
     this.form = form;
     this.searchTexts = searchTexts;
-    add = Buttons.of(Material2AL.ADD, searchTexts.texts().get("search.addRow"), form::add);
+    add = new MenuButton(searchTexts.texts().get("search.addRow"), new FontIcon(Material2AL.ADD));
     add.setId("add-hyperparameter");
     error.managedProperty().bind(error.textProperty().isNotEmpty());
     node =
@@ -64,6 +66,13 @@ final class VariedHyperparameterRows {
       row.show(form.free(), faultOf(row.row().key()));
     }
     error.setText(form.errorOf(NewSearchViewModel.SPACE).orElse(""));
+    add.getItems().setAll(form.free().stream().map(this::item).toList());
     add.setDisable(form.free().isEmpty());
+  }
+
+  private MenuItem item(HyperparameterDefinition<?> hyperparameter) {
+    MenuItem item = new MenuItem(searchTexts.label(hyperparameter));
+    item.setOnAction(event -> form.vary(hyperparameter));
+    return item;
   }
 }

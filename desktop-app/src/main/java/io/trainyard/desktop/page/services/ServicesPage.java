@@ -9,6 +9,7 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
@@ -54,6 +55,7 @@ public final class ServicesPage implements Page {
   private final TitledCard diagramCard;
   private final TitledCard faultsCard;
   private final KafkaTopicsCard kafka;
+  private final ChunksCard chunks;
   private final HBox below;
   private final ScrollPane node;
   private final LocalClusterButtons buttons;
@@ -84,11 +86,13 @@ public final class ServicesPage implements Page {
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
     faultsCard = new TitledCard(texts.get("services.meaning"), faults);
     kafka = new KafkaTopicsCard(texts);
+    chunks = new ChunksCard(context);
     HBox.setHgrow(faultsCard, Priority.ALWAYS);
     HBox.setHgrow(kafka.node(), Priority.ALWAYS);
     faultsCard.setPrefWidth(420);
     kafka.node().setPrefWidth(520);
     below = new HBox(16, faultsCard, kafka.node());
+    below.setMinHeight(HBox.USE_PREF_SIZE);
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(body);
     page.getStyleClass().add("page");
@@ -129,15 +133,21 @@ public final class ServicesPage implements Page {
       }
       return;
     }
-    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    // What the master said before it fell silent is not the present state.
+    boolean current = state instanceof ConnectionState.Connected;
+    showCluster(current ? context.connection().snapshot().get() : ClusterSnapshot.EMPTY);
+  }
+
+  private void showCluster(ClusterSnapshot snapshot) {
     ServicesViewModel viewModel =
         new ServicesViewModel(texts, snapshot, isLocalCluster() ? status : null, cacheHits);
     diagram.show(List.of(viewModel.masters(), viewModel.stores(), viewModel.workers()));
-    showFaults(snapshot.cluster());
+    showFaults(snapshot.cluster(), viewModel.isAllWell());
     kafka.show(snapshot.kafka());
     diagramCard.note().setText(note(snapshot.cluster()));
-    if (!body.getChildren().equals(List.of(diagramCard, below))) {
-      body.getChildren().setAll(diagramCard, below);
+    List<Node> cards = List.of(diagramCard, below, chunks.node());
+    if (!body.getChildren().equals(cards)) {
+      body.getChildren().setAll(cards);
     }
   }
 
@@ -172,7 +182,7 @@ public final class ServicesPage implements Page {
     return card;
   }
 
-  private void showFaults(@Nullable ClusterView view) {
+  private void showFaults(@Nullable ClusterView view, boolean allWell) {
     List<Node> notes = new ArrayList<>();
     if (isLocalCluster() && status != null && !status.phase().isAlive()) {
       // Services that do not respond any more are no problem now.
@@ -180,25 +190,36 @@ public final class ServicesPage implements Page {
       return;
     }
     if (view != null) {
-      notes.addAll(ServiceProblems.of(texts, view));
+      ServiceProblems.detailed(texts, view).forEach(problem -> notes.add(problem.box()));
     }
     if (notes.isEmpty()) {
-      String key = view == null ? "services.starting" : "services.allWell";
+      String key =
+          view == null ? "services.starting" : allWell ? "services.allWell" : "services.changing";
       notes.add(LabelFactory.wrapped(texts.get(key), "muted"));
     }
     if (view != null) {
       boolean one = view.health().copies() < 2;
       notes.add(
           LabelFactory.wrapped(
-              texts.get(one ? "overview.oneCopy" : "services.twoCopies"), "caption"));
+              texts.get(one ? "services.oneCopy" : "services.twoCopies"), "caption"));
       notes.add(LabelFactory.wrapped(texts.get("services.windowNote"), "caption"));
+      liveSource().ifPresent(text -> notes.add(LabelFactory.wrapped(text, "caption")));
     }
     notes.add(links.node());
     faults.getChildren().setAll(notes);
   }
 
+  /** The way of the metrics, while some arrive. */
+  private Optional<String> liveSource() {
+    FeedStatus feed = context.live().status().get();
+    String key =
+        feed.source() == FeedStatus.Source.KAFKA ? "services.fromKafka" : "services.fromMaster";
+    return feed.delayMillis() < 0 ? Optional.empty() : Optional.of(texts.get(key));
+  }
+
   private void poll() {
     loadLocalStatus();
+    chunks.refresh();
     if (links.isEmpty() || polls++ % POLLS_PER_MONITORING_CHECK == 0) {
       loadMonitoringFacts();
     }

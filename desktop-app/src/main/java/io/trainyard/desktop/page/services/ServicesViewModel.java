@@ -5,7 +5,6 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.StatusTone;
@@ -40,13 +39,13 @@ record ServicesViewModel(
     ClusterView view = snapshot.cluster();
     List<ServiceStatus> known = localServices(ServiceKind.MASTER);
     if (view != null && known.isEmpty()) {
-      Health health = view.health();
+      // It has answered; the services that it needs have boxes of their own.
       return List.of(
           new ServiceSummary(
-              health.node(),
+              view.health().node(),
               "",
-              StatusTone.of(health.status()),
-              word(health.status()),
+              StatusTone.SUCCESS,
+              word(Health.State.UP),
               List.of(view.version())));
     }
     return known.stream().map(service -> localService(service, Optional.empty())).toList();
@@ -87,6 +86,13 @@ record ServicesViewModel(
     return nodes;
   }
 
+  /** The supervisor may know of a problem before the master does. */
+  boolean isAllWell() {
+    return Stream.of(masters(), stores(), workers())
+        .flatMap(List::stream)
+        .allMatch(service -> service.tone() == StatusTone.SUCCESS);
+  }
+
   private List<ServiceStatus> localServices(ServiceKind kind) {
     return localStatus == null
         ? List.of()
@@ -116,7 +122,9 @@ record ServicesViewModel(
       facts.add(service.why());
     }
     String address = service.address().replaceFirst("^redis://", "");
-    Optional<Health.State> fault = faultOf(service, health);
+    Optional<Health.State> fault =
+        health.flatMap(
+            check -> Optional.ofNullable(localStatus).flatMap(all -> all.faultOf(service, check)));
     return new ServiceSummary(
         service.name(),
         address,
@@ -126,19 +134,6 @@ record ServicesViewModel(
             .orElseGet(
                 () -> texts.get("service." + service.state().name().toLowerCase(Locale.ROOT))),
         facts);
-  }
-
-  /**
-   * What the master says of a service with a running process that does not serve. The supervisor
-   * notices it later. If only some of several processes serve, the master does not say which.
-   */
-  private Optional<Health.State> faultOf(
-      ServiceStatus service, Optional<Health.Dependency> health) {
-    boolean alone = localServices(service.kind()).size() == 1;
-    return health
-        .map(Health.Dependency::status)
-        .filter(state -> service.isUp())
-        .filter(state -> state == Health.State.DOWN || (alone && state != Health.State.UP));
   }
 
   private String word(Health.State state) {
@@ -188,15 +183,15 @@ record ServicesViewModel(
 
   private ServiceSummary worker(WorkerView worker) {
 
-    RunProgress run = worker.run();
     WorkerActivity activity = WorkerActivity.of(worker, snapshot);
     List<String> facts = new ArrayList<>();
-    if (!worker.isUp()) {
+    StatusTone tone = StatusTone.of(activity.state());
+    if (tone != StatusTone.SUCCESS) {
       // Its last figures are old, and another worker may have its run.
       return new ServiceSummary(
           worker.workerId(),
           worker.address(),
-          StatusTone.DANGER,
+          tone,
           texts.get(activity.key()),
           List.of(lastSeen(worker)));
     }
@@ -204,14 +199,13 @@ record ServicesViewModel(
         activity
             .run()
             .orElseGet(() -> texts.get("services.slots", worker.freeSlots(), worker.slots())));
-    Double speed = run == null ? null : run.imagesPerSecond();
-    if (speed != null) {
-      facts.add(texts.get("overview.perSecond", Math.round(speed)));
-    }
+    activity
+        .speed()
+        .ifPresent(items -> facts.add(texts.get("overview.perSecond", Math.round(items))));
     memory(worker.workerId()).ifPresent(bytes -> facts.add(texts.formats().bytes(bytes)));
     facts.addAll(computer(worker));
     return new ServiceSummary(
-        worker.workerId(), worker.address(), StatusTone.SUCCESS, texts.get(activity.key()), facts);
+        worker.workerId(), worker.address(), tone, texts.get(activity.key()), facts);
   }
 
   /** Where the worker runs, if the cluster has several computers. */

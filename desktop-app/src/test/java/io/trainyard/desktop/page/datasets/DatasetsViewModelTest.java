@@ -7,7 +7,6 @@ import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -99,11 +98,6 @@ class DatasetsViewModelTest {
     }
 
     @Override
-    public ChunkMap chunks(String dataset) {
-      return golden(Route.DATASET_CHUNKS, ChunkMap.class);
-    }
-
-    @Override
     public StagedUpload stage(NewDataset dataset, TransferProgress progress) {
       String label = dataset.options().label();
       asked.add("stage " + dataset.name() + (label == null ? "" : " by " + label));
@@ -182,8 +176,7 @@ class DatasetsViewModelTest {
   void listsDatasetsAndSelectsTheFirst() {
     inWindow(viewModel::refresh);
 
-    await()
-        .until(() -> viewModel.samples().get().isPresent() && viewModel.chunks().get().isPresent());
+    await().until(() -> viewModel.samples().get().isPresent());
     assertThat(keys()).containsExactly("BeingStored fashion", "Stored mnist");
     assertThat(viewModel.selected().get().orElseThrow().name()).isEqualTo("mnist");
     assertThat(viewModel.loaded().get()).isTrue();

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
@@ -105,11 +104,6 @@ final class FakeDatasetApi implements DatasetApi {
 
   @Override
   public SampleList samples(String dataset) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public ChunkMap chunks(String dataset) {
     throw new UnsupportedOperationException();
   }
 

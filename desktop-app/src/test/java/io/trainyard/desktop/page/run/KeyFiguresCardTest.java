@@ -39,7 +39,7 @@ class KeyFiguresCardTest {
         List.of(
             figure(texts, "epoch", texts.get("run.figure.of", 300, 400), "stoppedEarly"),
             figure(texts, "loss", "0,123", "noEpoch"),
-            new KeyFigure("", "0,9994", texts.get("run.figure.change", "+0,0022")),
+            new KeyFigure("", "99,94 %", texts.get("run.figure.change", "+0,22 %")),
             new KeyFigure("", "37.883", texts.get("run.figure.workers", 2, "37.883")),
             figure(texts, "remaining", "12 min 34 s", "finishing"),
             figure(texts, "attempt", "2", "noWorker"));
@@ -49,7 +49,7 @@ class KeyFiguresCardTest {
             new KeyFigure("", "0,123", texts.get("run.figure.validationLoss", "0,123")),
             new KeyFigure(
                 ScoreTexts.usual(texts).get("figure"),
-                "0,9994",
+                "99,94 %",
                 texts.get("run.figure.firstEpoch")),
             figure(texts, "speed", "–", "noPoint"),
             figure(texts, "remaining", "–", "noEstimate"),

@@ -14,6 +14,7 @@ import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.groups.Tuple;
@@ -85,6 +86,15 @@ class RunKeyFiguresTest {
     assertThat(value(figures, "Items/s")).isEqualTo("2,391");
     assertThat(figures.all()).anyMatch(f -> f.caption().equals("1 worker lost"));
     assertThat(figures.progress()).isEqualTo(1);
+  }
+
+  @Test
+  void theFigureOfAFinishedRunIsWhatToExpectAndNotItsValidationScore() {
+    telemetry.metrics(ExampleRun.metrics().metrics());
+    RunView run = SampleRuns.estimated("a", 0.612, 0.65);
+
+    assertThat(new RunKeyFigures(translations, run, telemetry, Instant.EPOCH).all())
+        .contains(new RunKeyFigures.KeyFigure("Expected accuracy", "61 %", "guessing: 50 %"));
   }
 
   @Test

@@ -105,7 +105,7 @@ class RunPageTest {
         .atMost(LIMIT)
         .untilAsserted(
             () -> {
-              assertThat(texts()).contains("0.9891", "test 0.9893", "3 m 10 s", "1 worker lost");
+              assertThat(texts()).contains("Expected accuracy", "3 m 10 s", "1 worker lost");
               assertThat(texts()).contains("worker-2 lost → attempt 2");
               assertThat(frame().curves().get(0).main().size()).isGreaterThan(200);
             });
@@ -118,7 +118,7 @@ class RunPageTest {
         .atMost(LIMIT)
         .untilAsserted(
             () -> {
-              assertThat(texts()).contains("3 m 10 s", "0.9891");
+              assertThat(texts()).contains("3 m 10 s", "Expected accuracy");
               ChartLine curve = frame().curves().get(0).main();
               assertThat(curve.x()).endsWith(2_580);
               assertThat(texts())

@@ -35,12 +35,12 @@ class RunDialogsTest {
               RunDialogs dialogs = new RunDialogs(new Translations(Language.ENGLISH));
               dialogs.steer(null, SampleRuns.run("a", RunState.RUNNING), asked::add);
               DialogPane pane = shown();
-              ((TextField) pane.getContent().lookup(".text-field")).setText("0.5");
+              ((TextField) pane.getContent().lookup(".text-field")).setText("0.005");
               ((Button) pane.lookupButton(pane.getButtonTypes().get(0))).fire();
             })
         .get();
 
-    assertThat(asked).containsExactly(new SteerRequest(0.5, null));
+    assertThat(asked).containsExactly(new SteerRequest(0.005, null));
   }
 
   @Test

@@ -99,6 +99,28 @@ class RunsPageTest {
   }
 
   @Test
+  void theColumnsFitTheUsualAndTheSmallestWindow() throws Exception {
+    onWindow(
+        () -> {
+          for (double width : List.of(1_022.0, 766.0, 1_600.0)) {
+            table().resize(width, 400);
+            assertThat(
+                    table().getVisibleLeafColumns().stream()
+                        .mapToDouble(TableColumn::getWidth)
+                        .sum())
+                .isLessThan(width);
+            assertThat(table().getVisibleLeafColumns())
+                .extracting(TableColumn::getId)
+                .contains("run", "state", "accuracy", "dataset");
+          }
+          assertThat(table().getVisibleLeafColumns())
+              .extracting(TableColumn::getId)
+              .contains("rate", "model")
+              .doesNotContain("seed");
+        });
+  }
+
+  @Test
   void opensTheDoubleClickedRunDespiteCheckedRows() throws Exception {
     onWindow(() -> line("c").fireEvent(doubleClick()));
 

@@ -122,9 +122,9 @@ class NewSearchViewModelTest {
 
   @Test
   void anotherModelTypeGetsItsOwnProposalsButKeepsWhatTheUserTyped() {
-    form.add();
+    form.vary(form.free().get(0));
     form.varied().get(2).hyperparameter().set(HyperparameterCatalog.FILTERS);
-    form.add();
+    form.vary(form.free().get(0));
     form.varied().get(3).hyperparameter().set(HyperparameterCatalog.UNITS);
     form.varied().get(1).values().set("0.1,0.3");
 

@@ -41,7 +41,7 @@ class TrialChartItemsTest {
 
     ItemAxis accuracy = items.axes().get(4);
     assertThat(accuracy.range().from()).isEqualTo(0.9);
-    assertThat(accuracy.ticks()).first().extracting(Tick::label).isEqualTo("≤ 0.9000");
+    assertThat(accuracy.ticks()).first().extracting(Tick::label).isEqualTo("≤ 90.00 %");
   }
 
   @Test
@@ -50,7 +50,7 @@ class TrialChartItemsTest {
 
     assertThat(items.axes().get(4).ticks())
         .extracting(Tick::label)
-        .containsExactly("0.9000", "1.0000");
+        .containsExactly("90.00 %", "100.00 %");
   }
 
   @Test

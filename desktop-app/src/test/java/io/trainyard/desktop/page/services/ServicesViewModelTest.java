@@ -8,7 +8,9 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
@@ -51,7 +53,14 @@ class ServicesViewModelTest {
     List<ServiceSummary> workers =
         new ServicesViewModel(
                 new Translations(Language.ENGLISH),
-                new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+                new ClusterSnapshot(
+                    cluster,
+                    null,
+                    List.of(
+                        SampleRuns.run(
+                            "3f2a", RunState.RUNNING, run -> run.put("worker", "elsewhere"))),
+                    DatasetNames.NONE,
+                    Instant.EPOCH),
                 box,
                 OptionalDouble.empty())
             .workers();

@@ -40,7 +40,7 @@ record MeasuredChart(Parent node, boolean threadSafe, PointListener points, Runn
     Translations texts = new Translations(Language.ENGLISH);
     LiveChart chart =
         new LiveChart(
-            new LiveChart.Config("", "", ValueAxisRange.FROM_ZERO, texts.formats()::loss, true),
+            new LiveChart.Config("", "", "", ValueAxisRange.FROM_ZERO, texts.formats()::loss, true),
             new SharedChartSettings(),
             texts,
             new ActiveTheme(Theme.DARK),

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.datasets;
+package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.ChunkMap.ChunkPlace;
@@ -6,15 +6,14 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.Node;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -23,22 +22,20 @@ final class ChunkCopiesView {
   /** More boxes would add nothing to the totals in the notes. */
   private static final int MAX_SHOWN = 400;
 
-  private static final double BOX_HEIGHT = 46;
-
   private final Translations texts;
   private final VBox content = new VBox(10);
 
   ChunkCopiesView(Translations texts) {
     this.texts = texts;
-    VBox.setVgrow(content, Priority.ALWAYS);
+    content.getStylesheets().add(StyleSheets.sheet("page/services/services.css"));
   }
 
   Node node() {
     return content;
   }
 
-  void clear() {
-    content.getChildren().clear();
+  void showNote(String note) {
+    content.getChildren().setAll(LabelFactory.wrapped(note, "muted"));
   }
 
   void show(ChunkMap map) {
@@ -47,17 +44,14 @@ final class ChunkCopiesView {
     for (int i = 0; i < Math.min(MAX_SHOWN, chunks.size()); i++) {
       boxes.getChildren().add(box(i, chunks.get(i), map.replicas()));
     }
-    ScrollPane scroll = new ScrollPane(boxes);
-    scroll.setFitToWidth(true);
-    scroll.setMinHeight(BOX_HEIGHT);
-    VBox.setVgrow(scroll, Priority.ALWAYS);
-    List<Node> all = new ArrayList<>(List.of(scroll, legend()));
+    List<Node> all = new ArrayList<>(List.of(boxes, legend()));
     long lacking = chunks.stream().filter(chunk -> chunk.copies() < map.replicas()).count();
     if (lacking > 0) {
-      all.add(new ProblemBox(StatusTone.WARNING, texts.get("datasets.oneCopy", lacking), ""));
+      all.add(
+          new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.lacking", lacking), ""));
     }
     if (!map.redis()) {
-      all.add(new ProblemBox(StatusTone.WARNING, texts.get("datasets.noRedis"), ""));
+      all.add(new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.noRedis"), ""));
     }
     content.getChildren().setAll(all);
   }
@@ -90,10 +84,10 @@ final class ChunkCopiesView {
     return LabelFactory.line(
         6,
         mark("copy-mark", true),
-        LabelFactory.caption(texts.get("datasets.copy")),
+        LabelFactory.caption(texts.get("services.chunks.copy")),
         new Region(),
         mark("cache-mark", true),
-        LabelFactory.caption(texts.get("datasets.cached")));
+        LabelFactory.caption(texts.get("services.chunks.cached")));
   }
 
   private static Region mark(String style, boolean on) {

@@ -1,0 +1,46 @@
+package io.trainyard.desktop.page.run;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.Translations;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
+
+/** Says that the learning rate of a run was changed, and offers to undo it. */
+final class RateUndoBar extends HBox {
+  private final Translations texts;
+  private final Label text = LabelFactory.wrapped("", "muted");
+
+  RateUndoBar(Translations texts, RunViewModel viewModel) {
+    super(12);
+    this.texts = texts;
+    Button undo = Buttons.of(texts.get("run.action.undo"), viewModel::undoRateChange);
+    undo.setId("undo-rate");
+    undo.getStyleClass().add("small");
+    undo.setMinWidth(USE_PREF_SIZE);
+    undo.disableProperty().bind(viewModel.requestPending());
+    setAlignment(Pos.CENTER_LEFT);
+    setMinHeight(USE_PREF_SIZE);
+    getChildren().addAll(text, LabelFactory.spacer(), undo);
+    managedProperty().bind(visibleProperty());
+    setVisible(false);
+    viewModel.run().addListener((property, before, now) -> show(now));
+  }
+
+  private void show(@Nullable RunView run) {
+    Optional<RateChange> change = Optional.ofNullable(run).flatMap(RateChange::undoable);
+    String key =
+        run != null && RateChange.hasDiverged(run) ? "run.rateDiverged" : "run.rateChanged";
+    LocalFormats formats = texts.formats();
+    setVisible(change.isPresent());
+    change.ifPresent(
+        one ->
+            text.setText(texts.get(key, formats.shortest(one.from()), formats.shortest(one.to()))));
+  }
+}

@@ -1,0 +1,67 @@
+package io.trainyard.desktop.page.search;
+
+import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchMethod;
+import io.trainyard.contract.search.SearchSpec;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says how long a search will take, from the latest run of its kind on its dataset. */
+record SearchForecast(Translations texts, SearchSpec search, ClusterSnapshot snapshot) {
+  String text() {
+    String key =
+        search.method() == SearchMethod.ASHA ? "search.forecast.most" : "search.forecast.about";
+    String work = texts.get("search.forecast.work", search.runs(), workers());
+    return work
+        + " "
+        + time()
+            .map(all -> texts.get(key, rounded(all)))
+            .orElseGet(() -> texts.get("search.forecast.unknown", rounds()));
+  }
+
+  /** If every trial learned to its end, but no longer than the limit. */
+  Optional<Duration> time() {
+    Optional<Duration> limit = Optional.ofNullable(search.minutes()).map(Duration::ofMinutes);
+    Optional<Duration> all = trial().map(one -> one.multipliedBy(rounds()));
+    return Stream.concat(all.stream(), limit.stream()).min(Comparator.naturalOrder());
+  }
+
+  private String rounded(Duration time) {
+    return texts.get("search.forecast.minutes", Math.max(1, Math.round(time.toSeconds() / 60.0)));
+  }
+
+  /** How many trials each worker trains after another. */
+  private long rounds() {
+    return (search.runs() + workers() - 1) / workers();
+  }
+
+  private long workers() {
+    ClusterView cluster = snapshot.cluster();
+    return cluster == null
+        ? 1
+        : Math.max(1, cluster.workers().stream().filter(WorkerView::isUp).count());
+  }
+
+  private Optional<Duration> trial() {
+    return snapshot.runs().stream()
+        .filter(this::isAlike)
+        .flatMap(run -> RunTexts.duration(run, snapshot.at()).stream())
+        .findFirst();
+  }
+
+  private boolean isAlike(RunView run) {
+    return run.state() == RunState.SUCCEEDED
+        && run.model() == search.run().model()
+        && snapshot.datasets().of(run).equals(search.run().dataset())
+        && Encoder.of(run.hyperparameters()).equals(Encoder.of(search.run().hyperparameters()));
+  }
+}

@@ -1,0 +1,74 @@
+package io.trainyard.desktop.page.services;
+
+import io.trainyard.contract.dataset.ChunkMap;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.control.ComboBox;
+import org.jspecify.annotations.Nullable;
+
+/** Where the chunks of one dataset are. Use it on the JavaFX thread. */
+final class ChunksCard {
+  private final PageContext context;
+  private final Translations texts;
+  private final ComboBox<String> dataset = new ComboBox<>();
+  private final ChunkCopiesView copies;
+  private final TitledCard card;
+
+  ChunksCard(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+    this.copies = new ChunkCopiesView(texts);
+    this.card =
+        new TitledCard(texts.get("services.chunks.title"), copies.node()).withAction(dataset);
+    card.setMinHeight(TitledCard.USE_PREF_SIZE);
+    card.managedProperty().bind(card.visibleProperty());
+    dataset.setAccessibleText(texts.get("overview.column.dataset"));
+    dataset.valueProperty().addListener((o, before, now) -> load(now));
+  }
+
+  TitledCard node() {
+    return card;
+  }
+
+  /** Offers the stored datasets, and loads the chosen one again. */
+  void refresh() {
+    List<String> names =
+        context.connection().snapshot().get().datasets().all().stream().sorted().toList();
+    String chosen = dataset.getValue();
+    card.setVisible(!names.isEmpty());
+    if (!names.equals(dataset.getItems())) {
+      dataset.getItems().setAll(names);
+      dataset.getSelectionModel().select(chosen == null ? 0 : Math.max(0, names.indexOf(chosen)));
+    } else {
+      load(chosen);
+    }
+  }
+
+  private void load(@Nullable String name) {
+    if (name != null) {
+      context
+          .tasks()
+          .start(
+              BackgroundTask.unlisted(
+                      name, progress -> context.connection().client().datasets().chunks(name))
+                  .onSuccess((ChunkMap map) -> show(name, map))
+                  .onFailure(failure -> showFailure(failure)));
+    }
+  }
+
+  private void show(String name, ChunkMap map) {
+    if (name.equals(dataset.getValue())) {
+      card.note().setText(texts.get("services.chunks.count", map.chunks().size()));
+      copies.show(map);
+    }
+  }
+
+  private void showFailure(Exception failure) {
+    card.note().setText("");
+    copies.showNote(FailureMessage.of(texts, failure).happened());
+  }
+}

@@ -1,0 +1,54 @@
+package io.trainyard.desktop.shell;
+
+import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Health;
+import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.control.ServiceProblems;
+import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import java.util.Comparator;
+import java.util.Locale;
+
+/**
+ * The state of the connection and of the cluster as one, from which the side bar and the status bar
+ * take their words and their colour.
+ *
+ * @param word one word for the state
+ * @param facts the first problem, or what else there is to say in a few words
+ */
+record ClusterCondition(StatusTone tone, String word, String facts) {
+  static ClusterCondition of(PageContext context) {
+    Translations texts = context.texts();
+    ConnectionState state = context.connection().state().get();
+    ClusterView view = context.connection().snapshot().get().cluster();
+    if (state instanceof ConnectionState.NoCluster) {
+      return of(texts, StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));
+    } else if (state instanceof ConnectionState.Stopping) {
+      return of(texts, StatusTone.NEUTRAL, "stopping", texts.get("shell.stopping"));
+    } else if (state instanceof ConnectionState.Refused) {
+      return of(texts, StatusTone.DANGER, "refused", texts.get("shell.wrongToken"));
+    } else if (state instanceof ConnectionState.Lost lost) {
+      String age = texts.formats().ago(lost.since(), context.clock().instant());
+      return of(texts, StatusTone.DANGER, "lost", texts.get("shell.lastAnswer", age));
+    }
+    return state instanceof ConnectionState.Connected && view != null
+        ? connected(texts, view)
+        : of(texts, StatusTone.NEUTRAL, "connecting", texts.get("shell.connecting"));
+  }
+
+  private static ClusterCondition connected(Translations texts, ClusterView view) {
+    Health.State state = view.overallState();
+    String facts =
+        ServiceProblems.plain(texts, view).stream()
+            .min(Comparator.comparing(problem -> problem.tone() != StatusTone.DANGER))
+            .map(ServiceProblems.Entry::title)
+            .orElseGet(() -> texts.get("shell.clusterFacts", view.workers().size()));
+    return of(texts, StatusTone.of(state), state.name().toLowerCase(Locale.ROOT), facts);
+  }
+
+  private static ClusterCondition of(
+      Translations texts, StatusTone tone, String state, String facts) {
+    return new ClusterCondition(tone, texts.get("shell.cluster." + state), facts);
+  }
+}
