@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
       "  trainyard bench --models mlp,cnn --quick",
       "  trainyard bench --json > figures.json",
       "  trainyard bench --charts",
+      "  trainyard bench --serve",
       "  ./trainyard bench --peer"
     })
 public final class BenchCommand extends ClusterCommand {
@@ -41,7 +42,9 @@ public final class BenchCommand extends ClusterCommand {
       description = "The model types to train (default: mlp,cnn,lstm).")
   private List<String> models = List.of();
 
-  @Option(names = "--quick", description = "Train each model for one epoch only.")
+  @Option(
+      names = "--quick",
+      description = "Measure briefly: train each model for one epoch only, or predict fewer rows.")
   private boolean quick;
 
   @Option(
@@ -68,6 +71,12 @@ public final class BenchCommand extends ClusterCommand {
               + " has it.")
   private boolean peer;
 
+  @Option(
+      names = "--serve",
+      description =
+          "Measure predictions instead: single rows and a file of a million rows, with the default model of a generated table. The dataset and the run bench-serve stay for the next time.")
+  private boolean serve;
+
   public BenchCommand(CommandContext context) {
     super(context);
   }
@@ -77,7 +86,12 @@ public final class BenchCommand extends ClusterCommand {
     if (charts && peer) {
       throw new UsageException("--charts and --peer are separate measurements; choose one.");
     }
-    return charts ? charts() : peer ? compareWithPeer() : measureCluster();
+    if (serve && (charts || peer)) {
+      throw new UsageException("--serve is a separate measurement; choose one.");
+    }
+    return serve
+        ? measureServing()
+        : charts ? charts() : peer ? compareWithPeer() : measureCluster();
   }
 
   private int measureCluster() throws InterruptedException {
@@ -86,6 +100,14 @@ public final class BenchCommand extends ClusterCommand {
       BenchReport report = new ClusterBenchmark(session, plan).run();
       TerminalOutput output = context.terminal();
       output.printResult(json, report, new BenchText(report).lines(output.style()));
+      return ExitCode.OK;
+    }
+  }
+
+  private int measureServing() throws IOException, InterruptedException {
+    try (BenchSession session = BenchSession.open(context, json)) {
+      ServingReport report = new ServingBenchmark(session, quick).run();
+      context.terminal().printResult(json, report, report.lines(context.terminal().style()));
       return ExitCode.OK;
     }
   }

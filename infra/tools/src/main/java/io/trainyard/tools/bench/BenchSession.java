@@ -8,6 +8,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import java.time.Clock;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running cluster and the runs that the bench submits to it. Closing the session cancels them.
@@ -53,7 +54,7 @@ record BenchSession(
     return cluster;
   }
 
-  BenchRun submit(ModelType model, TaskRequest request) {
+  BenchRun submit(@Nullable ModelType model, TaskRequest request) {
     String runId = openRuns.submit(model, request);
     return new BenchRun(client(), openRuns, runId, new RunTimingListener(clock, nanos));
   }

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unfinished runs that the bench has submitted. They are cancelled when the bench ends, also
@@ -32,11 +33,13 @@ final class OpenBenchRuns implements AutoCloseable {
   }
 
   /** Holds the lock during the request, so that the cancellation at the end misses no run. */
-  synchronized String submit(ModelType model, TaskRequest request) {
+  synchronized String submit(@Nullable ModelType model, TaskRequest request) {
     if (stopped) {
       throw new TrainyardException(ErrorCode.NOT_READY, "The bench is stopping.");
     }
-    String id = client.runs().submit(model, request).runId();
+    String id =
+        (model == null ? client.runs().submit(request) : client.runs().submit(model, request))
+            .runId();
     open.add(id);
     return id;
   }

@@ -165,4 +165,9 @@ public final class ModelFile {
   public static TrainedModel readForPrediction(Path file) throws IOException {
     return new ModelFileReader(file).read(false);
   }
+
+  /** Like {@link #readForPrediction}, but a small MLP becomes a {@link HeapModel}. */
+  public static PredictingModel readToServe(Path file) throws IOException {
+    return new ModelFileReader(file).readToServe();
+  }
 }

@@ -50,6 +50,22 @@ final class ModelFileReader {
     return withTypedErrors(zip -> read(zip, toLearnOn));
   }
 
+  PredictingModel readToServe() throws IOException {
+    return withTypedErrors(
+        zip -> {
+          ModelProvenance provenance = provenance(zip);
+          int parameters = Math.toIntExact(layout(provenance).parameters());
+          if (!HeapModel.supports(provenance)) {
+            return read(zip, false);
+          }
+          List<float[]> networks = new ArrayList<>();
+          for (String entry : ModelFileEntries.coefficients(provenance)) {
+            networks.add(array(zip, entry, parameters).toArray());
+          }
+          return new HeapModel(provenance, networks, familiarity(zip, provenance).orElse(null));
+        });
+  }
+
   ModelProvenance readProvenance() throws IOException {
     return withTypedErrors(ModelFileReader::provenance);
   }

@@ -11,13 +11,14 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One or several trained networks with their provenance. The model's answer is the mean of theirs.
  * Not thread-safe.
  */
-public final class TrainedModel {
+public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH = 256;
 
   /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
@@ -95,6 +96,7 @@ public final class TrainedModel {
   }
 
   /** Frees the native memory at once; the model cannot be used afterwards. */
+  @Override
   public void release() {
     networks.forEach(Network::release);
   }
@@ -118,7 +120,7 @@ public final class TrainedModel {
     return new TrainedModel(networks, provenance, attachments, test);
   }
 
-  /** Null for checkpoints, for models of older versions, and if there were too few items. */
+  @Override
   public @Nullable Familiarity familiarity() {
     return familiarity;
   }
@@ -139,6 +141,7 @@ public final class TrainedModel {
     return attachments;
   }
 
+  @Override
   public ModelProvenance provenance() {
     return provenance;
   }
@@ -171,50 +174,70 @@ public final class TrainedModel {
    * @return for each item the probability of each class; they add up to 1
    * @throws IllegalArgumentException if an item has another size
    */
+  @Override
   public float[][] predictNumbers(List<float[]> items) {
-    int size = network().layout().itemShape().size();
+    return predictInBatches(
+        items,
+        provenance,
+        network().layout(),
+        some -> {
+          Batch batch = network().newBatch(some.size());
+          some.forEach(batch::add);
+          return meanAnswers(networks, batch);
+        });
+  }
+
+  /**
+   * @param meanAnswers gives the answers for a batch of items, one after the other
+   */
+  static float[][] predictInBatches(
+      List<float[]> items,
+      ModelProvenance provenance,
+      NetworkLayout layout,
+      Function<List<float[]>, float[]> meanAnswers) {
+    int size = layout.itemShape().size();
     for (float[] item : items) {
       if (item.length != size) {
         throw new IllegalArgumentException("an item has " + size + " numbers, not " + item.length);
       }
     }
-    float[][] probabilities = new float[items.size()][];
-    int batchSize = batchSize();
-    for (int first = 0; first < items.size(); first += batchSize) {
-      predict(
-          items.subList(first, Math.min(items.size(), first + batchSize)), probabilities, first);
+    float[][] answers = new float[items.size()][];
+    int outputs = layout.target().outputs();
+    for (int first = 0; first < items.size(); first += batchSize(layout)) {
+      int count = Math.min(batchSize(layout), items.size() - first);
+      float[] flat = meanAnswers.apply(items.subList(first, first + count));
+      for (int i = 0; i < count; i++) {
+        answers[first + i] =
+            provenance.calibrated(Arrays.copyOfRange(flat, i * outputs, (i + 1) * outputs));
+      }
     }
-    return probabilities;
+    return answers;
   }
 
-  /** How many items go through the network together; fewer if they are large. */
+  @Override
   public int batchSize() {
-    int fitting = MAX_BATCH_NUMBERS / network().layout().itemShape().size();
-    return Math.min(MAX_BATCH, Integer.highestOneBit(Math.max(1, fitting)));
+    return batchSize(network().layout());
   }
 
-  private void predict(List<float[]> items, float[][] into, int first) {
-    Batch batch = network().newBatch(items.size());
-    items.forEach(batch::add);
-    float[] flat = meanAnswers(networks, batch);
-    int classes = network().layout().target().outputs();
-    for (int i = 0; i < items.size(); i++) {
-      into[first + i] =
-          provenance.calibrated(Arrays.copyOfRange(flat, i * classes, (i + 1) * classes));
-    }
+  static int batchSize(NetworkLayout layout) {
+    int fitting = MAX_BATCH_NUMBERS / layout.itemShape().size();
+    return Math.min(MAX_BATCH, Integer.highestOneBit(Math.max(1, fitting)));
   }
 
   /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
   public static float[] meanAnswers(List<Network> networks, Batch batch) {
-    float[] mean = networks.get(0).predict(batch).clone();
-    for (Network other : networks.subList(1, networks.size())) {
-      float[] answers = other.predict(batch);
+    return mean(networks.stream().map(network -> network.predict(batch)).toList());
+  }
+
+  static float[] mean(List<float[]> ofNetworks) {
+    float[] mean = ofNetworks.get(0).clone();
+    for (float[] answers : ofNetworks.subList(1, ofNetworks.size())) {
       for (int i = 0; i < mean.length; i++) {
         mean[i] += answers[i];
       }
     }
     for (int i = 0; i < mean.length; i++) {
-      mean[i] /= networks.size();
+      mean[i] /= ofNetworks.size();
     }
     return mean;
   }

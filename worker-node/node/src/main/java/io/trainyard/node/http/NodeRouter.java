@@ -144,7 +144,7 @@ record NodeRouter(
     new StagedUploadRoutes(master.uploads()).addTo(handlers, executors);
     new ModelRoutes(master.models(), executors, limits, version).addTo(handlers);
     new ExportRoute(master.transfers(), executors.transfers(), limits).addTo(handlers);
-    new SingleItemPredictRoutes(master.predictor()).addTo(handlers, executors.predictions());
+    new SingleItemPredictRoutes(master.predictor()).addTo(handlers, executors);
     new ReportRoute(
             new Reports(
                 master.runs(), master.datasets(), master.models(), master.assessments(), version))
@@ -165,7 +165,11 @@ record NodeRouter(
     new EncoderRoutes(master.encoders(), requestFolders(uploads, config, limits, executors), limits)
         .addTo(handlers, executors.shortCalls());
     UploadTempFolder answers = UploadTempFolder.forAnswers(config.dataDir());
-    new PredictionsRoute(master.predictor(), requestFolders(answers, config, limits, executors))
+    new PredictionsRoute(
+            master.predictor(),
+            new RequestFolders(
+                answers, executors.batches(), limits, config.http().uploadMaxBytes()),
+            executors.rows())
         .addTo(handlers);
   }
 

@@ -19,6 +19,9 @@ public final class QueryParameterCheck {
 
   /** Throws INVALID_REQUEST that names the first parameter that contradicts the documentation. */
   public static void check(Route route, MultiMap given) {
+    if (given.isEmpty()) {
+      return;
+    }
     List<RouteDoc.Parameter> parameters = RouteDocs.of(route).query();
     for (RouteDoc.Parameter parameter : parameters) {
       if (!parameter.isList() && given.getAll(parameter.name()).size() > 1) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Reads the body of a request: JSON or, for some routes, a file. Limits its size, its media type
  * and the time it may take to arrive. Event loop only.
  */
-final class RequestBodyReader {
+public final class RequestBodyReader {
   private static final String JSON = "application/json";
 
   private final HttpLimits limits;
@@ -45,7 +45,7 @@ final class RequestBodyReader {
       return Future.succeededFuture(new byte[0]);
     }
     String type = mediaType(request);
-    boolean json = type.equals(JSON) && isUtf8(request.getHeader("Content-Type"));
+    boolean json = isJson(request);
     if (!json && !acceptedFiles.mediaTypes().contains(type)) {
       return Future.failedFuture(unsupportedMediaType(acceptedFiles));
     }
@@ -55,6 +55,11 @@ final class RequestBodyReader {
     }
     Http1RequestBody.sendContinue(request);
     return collect(context, request, maxBytes, json);
+  }
+
+  /** Whether the body is declared as JSON in UTF-8. */
+  public static boolean isJson(HttpServerRequest request) {
+    return mediaType(request).equals(JSON) && isUtf8(request.getHeader("Content-Type"));
   }
 
   /** The body's media type in lower case without parameters, or an empty text. */

@@ -9,15 +9,31 @@ import io.micrometer.core.instrument.MeterRegistry;
  * @param histories metrics of runs, which take as long as the client reads
  * @param healthChecks checks of services that may be down, up to 5 s each
  * @param transfers transfers of whole datasets and models, which take minutes
- * @param predictions predictions for single items, one at a time
+ * @param predictions single large items, assessments and reports, one at a time
+ * @param rows predictions with a small JSON body. Many can wait, so that none is refused while a
+ *     model is loaded
+ * @param batches predictions for many items
  */
 public record RequestExecutors(
     RequestExecutor shortCalls,
     RequestExecutor histories,
     RequestExecutor healthChecks,
     RequestExecutor transfers,
-    RequestExecutor predictions)
+    RequestExecutor predictions,
+    RequestExecutor rows,
+    RequestExecutor batches)
     implements AutoCloseable {
+
+  /** The largest body that waits in the long queue. */
+  public static final int MAX_ROWS_BYTES = 16_384;
+
+  /** The executor for a prediction of one item. Even a small picture file can need much memory. */
+  public RequestExecutor forItem(RouteRequest request) {
+    return request.bytes().length <= MAX_ROWS_BYTES
+            && request.mediaType().equals("application/json")
+        ? rows
+        : predictions;
+  }
 
   static RequestExecutors create(MeterRegistry registry) {
     return new RequestExecutors(
@@ -25,7 +41,9 @@ public record RequestExecutors(
         new RequestExecutor("histories", 4, 64, registry),
         new RequestExecutor("probes", 6, 64, registry),
         new RequestExecutor("transfers", 4, 8, registry),
-        new RequestExecutor("predictions", 1, 16, registry));
+        new RequestExecutor("predictions", 1, 16, registry),
+        new RequestExecutor("rows", 8, 256, registry),
+        new RequestExecutor("batches", 4, 8, registry));
   }
 
   @Override
@@ -35,5 +53,7 @@ public record RequestExecutors(
     healthChecks.close();
     transfers.close();
     predictions.close();
+    rows.close();
+    batches.close();
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.http;
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -100,14 +101,16 @@ public final class RequestJsonReader {
       return invalidRequest(
           "The JSON is nested too deeply or has a value that is too long.", null, e);
     }
-    if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+    if (e instanceof JsonMappingException mapping
+        && hint(e).isEmpty()
+        && !mapping.getPath().isEmpty()) {
       List<String> path = path(mapping);
       String field = Words.printable(String.join(".", path));
       return invalidRequest(
           field + " must be " + allowed(path, type) + given(json, path) + ".", field, e);
     }
     return invalidRequest(
-        "The body is not a single valid JSON object" + locationOf(e) + ".", null, e);
+        "The body is not a single valid JSON object" + locationOf(e) + "." + hint(e), null, e);
   }
 
   /** The allowed values of a field of the request or of an object in it. */
@@ -169,7 +172,18 @@ public final class RequestJsonReader {
         .toList();
   }
 
-  private static String locationOf(IOException e) {
+  /** Python writes gaps as NaN, which JSON does not have. Empty after other errors. */
+  public static String hint(IOException e) {
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof JsonParseException parsing
+          && parsing.getOriginalMessage().startsWith("Non-standard token")) {
+        return " JSON has no NaN or Infinity: send null for a missing value.";
+      }
+    }
+    return "";
+  }
+
+  public static String locationOf(IOException e) {
     return e instanceof JsonProcessingException parsing && parsing.getLocation() != null
         ? "; see line "
             + parsing.getLocation().getLineNr()

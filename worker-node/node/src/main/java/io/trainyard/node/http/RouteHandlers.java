@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /** The handlers of this node's routes. One thread registers them at startup. */
 public final class RouteHandlers {
@@ -66,6 +67,17 @@ public final class RouteHandlers {
       int maxBytes,
       Duration timeout,
       BlockingHandler handler) {
+    return onExecutorWithFile(route, request -> executor, mediaTypes, maxBytes, timeout, handler);
+  }
+
+  /** The same with an executor that depends on the request. */
+  public RouteHandlers onExecutorWithFile(
+      Route route,
+      Function<RouteRequest, RequestExecutor> executor,
+      Set<String> mediaTypes,
+      int maxBytes,
+      Duration timeout,
+      BlockingHandler handler) {
     AcceptedFiles files = new AcceptedFiles(mediaTypes, maxBytes);
     return onEventLoop(
         route,
@@ -74,7 +86,7 @@ public final class RouteHandlers {
                 route,
                 routing,
                 bodyReader.read(routing, files),
-                (context, work) -> executor.execute(context, timeout, work),
+                (request, context, work) -> executor.apply(request).execute(context, timeout, work),
                 handler));
   }
 
@@ -84,13 +96,15 @@ public final class RouteHandlers {
         bodyReader
             .read(routing, AcceptedFiles.NONE)
             .map(bytes -> checkUnexpectedBody(route, bytes));
-    handle(route, routing, body, executor::execute, handler);
+    handle(
+        route, routing, body, (request, context, work) -> executor.execute(context, work), handler);
   }
 
   /** Executes the creation of a response. */
   @FunctionalInterface
   private interface ResponseExecutor {
-    Future<SerializedResponse> execute(Context context, Callable<SerializedResponse> work);
+    Future<SerializedResponse> execute(
+        RouteRequest request, Context context, Callable<SerializedResponse> work);
   }
 
   private static void handle(
@@ -104,6 +118,7 @@ public final class RouteHandlers {
         .compose(
             request ->
                 executor.execute(
+                    request,
                     context,
                     () -> SerializedResponse.of(handler.handle(request), request.options())))
         .onSuccess(response -> response.sendTo(routing.response()))
@@ -119,6 +134,11 @@ public final class RouteHandlers {
       return new byte[0];
     }
     throw new TrainyardException(ErrorCode.INVALID_REQUEST, "This route takes no body.");
+  }
+
+  /** Reads a JSON body into memory. Must be called before the request's handler returns. */
+  public Future<byte[]> readJson(RoutingContext routing) {
+    return bodyReader.read(routing, AcceptedFiles.NONE);
   }
 
   /** Sends a response from a handler on the event loop. */

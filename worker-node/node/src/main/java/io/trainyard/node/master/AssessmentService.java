@@ -14,6 +14,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Assessments;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -25,6 +26,11 @@ public final class AssessmentService implements Assessments {
   private final Supplier<RunRegistry> registry;
   private final StoredModelLoader.Blobs blobs;
   private final AssessedItemLoader.Items items;
+
+  /** Users page through one assessment. Soft, because it can have many mistakes. */
+  private volatile SoftReference<Stored> last = new SoftReference<>(null);
+
+  private record Stored(RunResult result, String datasetId, Assessment assessment) {}
 
   public AssessmentService(
       Supplier<RunRegistry> registry,
@@ -39,6 +45,16 @@ public final class AssessmentService implements Assessments {
   public Assessment assessment(String model, int limit, int offset) throws IOException {
     Run run = new ModelResolver(registry.get()).runWithModel(model);
     RunResult result = Objects.requireNonNull(run.result());
+    Stored stored = last.get();
+    if (stored == null || !stored.result().equals(result)) {
+      stored = read(run, result);
+      last = new SoftReference<>(stored);
+    }
+    return new AssessedItemLoader(items, stored.datasetId())
+        .page(stored.assessment(), limit, offset);
+  }
+
+  private Stored read(Run run, RunResult result) throws IOException {
     Path copy = Files.createTempFile("trainyard-assessment", ".zip");
     try {
       download(run, result.modelId(), copy);
@@ -47,7 +63,7 @@ public final class AssessmentService implements Assessments {
           ModelFile.readAttachment(copy, Attachment.ASSESSMENT, Assessment.class)
               .map(found -> found.withFindings(result.findings()))
               .orElseGet(() -> Assessment.of(result, provenance.labels()));
-      return new AssessedItemLoader(items, provenance.datasetId()).page(stored, limit, offset);
+      return new Stored(result, provenance.datasetId(), stored);
     } finally {
       Files.delete(copy);
     }

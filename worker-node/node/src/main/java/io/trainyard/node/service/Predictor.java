@@ -114,10 +114,10 @@ public interface Predictor {
   /** Receives the predictions for many items in their order. */
   interface PredictionReceiver {
     /**
-     * Called once, before the first prediction, with the names of the columns of each item, and
-     * whether the model predicts a number.
+     * Called once, before the first prediction, with the names of the columns of each item, and the
+     * number of classes, which is 0 if the model predicts a number.
      */
-    void begin(List<String> columns, boolean number) throws IOException;
+    void begin(List<String> columns, int classes) throws IOException;
 
     /**
      * Receives a prediction.

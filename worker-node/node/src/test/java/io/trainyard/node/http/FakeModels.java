@@ -136,7 +136,7 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
       throws IOException {
     if (items instanceof Items.Table table) {
       List<String> lines = Files.readAllLines(table.file().path());
-      receiver.begin(List.of(lines.get(0).split(",", -1)), false);
+      receiver.begin(List.of(lines.get(0).split(",", -1)), 2);
       for (int i = 1; i < lines.size(); i++) {
         receiver.add(List.of(lines.get(i).split(",", -1)), yes(Integer.toString(i)));
       }
@@ -161,7 +161,7 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
   }
 
   private void predictEach(ItemReader reader, PredictionReceiver receiver) throws IOException {
-    receiver.begin(List.of("item"), false);
+    receiver.begin(List.of("item"), 2);
     for (var read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();
       ItemPrediction prediction;

@@ -15,6 +15,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +74,36 @@ class PredictionsRouteTest {
     assertThat(answer.blobId()).isEqualTo(example.blobId());
   }
 
+  /** These take the paths in memory, from memory to disk, and on disk. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 16, 17, 3000})
+  void aBareListHasRows(int rows) throws Exception {
+    String body = "[" + String.join(",", Collections.nCopies(rows, "{\"age\":22}")) + "]";
+
+    PredictionList answer = list(node.post(PATH, body));
+
+    assertThat(answer.predictions()).hasSize(rows).allMatch(row -> row.error() == null);
+    assertThat(node.receivedRequests())
+        .filteredOn(request -> request.endsWith("{age=22}"))
+        .hasSize(rows);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NaN", "Infinity", "-Infinity"})
+  void aNumberThatJsonLacksGetsAHint(String number) throws Exception {
+    String row = "{\"age\":" + number + "}";
+    String single = Route.MODEL_PREDICT.with("production");
+
+    for (HttpResponse<String> answer :
+        List.of(
+            node.post(PATH, "[" + row + "]"),
+            node.post(PATH, "[" + "{},".repeat(9000) + row + "]"),
+            node.post(single, "{\"row\":" + row + "}"),
+            node.post(single, "{\"item\":[" + number + "]}"))) {
+      assertThat(TestWebServer.problem(answer).detail()).endsWith("send null for a missing value.");
+    }
+  }
+
   @Test
   void numbersAndPicturesCanBeListed() throws Exception {
     node.post(PATH + "?top=10", "{\"items\":[[1,2],[[3],[4]]]}");
@@ -93,7 +125,9 @@ class PredictionsRouteTest {
   @ValueSource(
       strings = {
         "",
-        "[]",
+        "[",
+        "[] x",
+        "[]}",
         "{}",
         "{\"rows\":{}}",
         "{\"row\":[]}",

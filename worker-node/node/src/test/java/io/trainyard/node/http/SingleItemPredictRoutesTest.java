@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SingleItemPredictRoutesTest {
   private static final String PATH = "/api/v1/models/production/predict";
-  private static final int ONE_AND_WAITING = 17;
 
   private TestWebServer node;
 
@@ -146,8 +145,9 @@ class SingleItemPredictRoutesTest {
     assertThat(node.receivedRequests()).isEmpty();
   }
 
-  @Test
-  void tooManySimultaneousPredictionsAreRejectedAsBusy() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"0, 264", "20000, 17"})
+  void tooManySimultaneousPredictionsAreRejectedAsBusy(int padding, int accepted) throws Exception {
     CountDownLatch held = new CountDownLatch(1);
     Prediction example =
         FakeBackend.golden(io.trainyard.contract.api.Route.MODEL_PREDICT, Prediction.class);
@@ -157,12 +157,12 @@ class SingleItemPredictRoutesTest {
           return example;
         };
     List<CompletableFuture<HttpResponse<String>>> asked = new ArrayList<>();
-    for (int i = 0; i < ONE_AND_WAITING + 3; i++) {
+    for (int i = 0; i < accepted + 3; i++) {
       asked.add(
           node.client.sendAsync(
               node.request(PATH)
                   .header("Content-Type", "application/json")
-                  .POST(BodyPublishers.ofString("{\"item\":[1]}"))
+                  .POST(BodyPublishers.ofString("{\"item\":[1]}" + " ".repeat(padding)))
                   .build(),
               java.net.http.HttpResponse.BodyHandlers.ofString()));
     }

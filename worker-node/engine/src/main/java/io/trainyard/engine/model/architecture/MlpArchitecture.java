@@ -1,11 +1,12 @@
 package io.trainyard.engine.model.architecture;
 
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.simd.SimdNetworkBuilder;
 import java.util.List;
 import org.deeplearning4j.nn.weights.WeightInit;
 
 /** Dense layers. */
-record MlpArchitecture(List<Integer> units) implements NetworkArchitecture {
+record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
   @Override
   public InputFormat inputFormat() {
     return InputFormat.FLAT;
@@ -34,6 +35,11 @@ record MlpArchitecture(List<Integer> units) implements NetworkArchitecture {
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     layers.addDense(units, item.rank() == 1 ? WeightInit.XAVIER : WeightInit.RELU);
+  }
+
+  @Override
+  public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
+    units.forEach(size -> layers.addDense(size, true));
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.trainyard.engine.model.architecture;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.targets.Target;
+import io.trainyard.simd.SimdNetworkBuilder;
+import io.trainyard.simd.SmoothActivation;
 import java.util.List;
 import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
@@ -20,7 +22,7 @@ import org.nd4j.linalg.activations.Activation;
  * whose rates suit their number of inputs. Stored models depend on the sizes and activations of
  * these layers.
  */
-public record TabularArchitecture(List<Integer> units) implements NetworkArchitecture {
+public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
   private static final int MOST_FEATURES_OF_COLUMN = 8;
 
   /** Wider tables get fewer features for each column, and at least one. */
@@ -74,6 +76,21 @@ public record TabularArchitecture(List<Integer> units) implements NetworkArchite
         layers
             .atRates(layers.decaying(scales(features, Activation.IDENTITY)), SCALE_RATE, BIAS_RATE)
             .build());
+  }
+
+  @Override
+  public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
+    if (featuresOfColumn(item) > 1) {
+      layers.addCopies(featuresOfColumn(item));
+    }
+    layers.addScales(false);
+    layers.addActivation(SmoothActivation.TANH);
+    layers.addScales(false);
+    layers.addScales(false);
+    for (int size : units) {
+      layers.addDense(size, false);
+      layers.addActivation(SmoothActivation.SELU);
+    }
   }
 
   @Override

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes items with their original columns, the predicted class and its probability, or the
@@ -22,6 +24,7 @@ import java.util.Objects;
 final class CsvPredictions implements PredictionReceiver {
   private final OutputStream out;
   private final boolean remarks;
+  private final int top;
   private int columns;
   private List<String> answers = List.of();
 
@@ -30,23 +33,32 @@ final class CsvPredictions implements PredictionReceiver {
    *
    * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
    *     columns for the answer
+   * @param top for how many classes there are columns, if the model has so many
    */
-  CsvPredictions(OutputStream out, boolean remarks) {
+  CsvPredictions(OutputStream out, boolean remarks, int top) {
+    this.top = top;
     this.out = out;
     this.remarks = remarks;
   }
 
   @Override
-  public void begin(List<String> names, boolean number) throws IOException {
+  public void begin(List<String> names, int classes) throws IOException {
     columns = names.size();
     List<String> header = new ArrayList<>(names);
-    answers = number ? PredictedNumber.COLUMNS : List.of("prediction", "probability");
+    answers = classes == 0 ? PredictedNumber.COLUMNS : classColumns(Math.min(top, classes));
     answers.forEach(name -> header.add(unused(name, header)));
     if (remarks) {
       header.add(unused(Remarks.UNFAMILIAR, header));
       header.add(unused(Remarks.NOTES, header));
     }
     writeLine(header);
+  }
+
+  private static List<String> classColumns(int classes) {
+    return IntStream.rangeClosed(1, classes)
+        .mapToObj(rank -> rank == 1 ? "" : Integer.toString(rank))
+        .flatMap(rank -> Stream.of("prediction" + rank, "probability" + rank))
+        .toList();
   }
 
   /** The name, or the name with a number if a column of the table has it. */
@@ -69,9 +81,10 @@ final class CsvPredictions implements PredictionReceiver {
     } else if (prediction.classes().isEmpty()) {
       line.addAll(Collections.nCopies(answers.size(), ""));
     } else {
-      ClassProbability best = prediction.classes().get(0);
-      line.add(best.label());
-      line.add(best.shortText());
+      for (ClassProbability likely : prediction.classes()) {
+        line.add(likely.label());
+        line.add(likely.shortText());
+      }
     }
     if (remarks) {
       line.add(Remarks.cell(prediction.unfamiliar()));

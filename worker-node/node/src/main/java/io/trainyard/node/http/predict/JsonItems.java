@@ -13,10 +13,11 @@ import io.trainyard.node.service.Predictor.Item;
 import io.trainyard.node.service.Predictor.ItemReader;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.ReadItem;
-import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonItems implements ItemReader, AutoCloseable {
   private static final Set<String> LISTS = Set.of("rows", "items", "pictures");
   private static final String FORM =
-      "Send an object with one list: \"rows\", \"items\" or \"pictures\"";
+      "Send a list of rows, or an object with one list: \"rows\", \"items\" or \"pictures\"";
 
   private final PredictionsQuery query;
   private final JsonParser json;
@@ -48,32 +49,54 @@ final class JsonItems implements ItemReader, AutoCloseable {
    *
    * @throws TrainyardException INVALID_REQUEST if it is no JSON or is built differently
    */
-  static JsonItems open(Path file, PredictionsQuery query) throws IOException {
-    try (JsonParser json = parser(file)) {
-      String unused = enterList(json);
-      json.skipChildren();
-      if (json.nextToken() != JsonToken.END_OBJECT || json.nextToken() != null) {
-        throw refused(FORM + ", and nothing else.", null);
-      }
-    } catch (JsonProcessingException e) {
-      var place = e.getLocation();
-      String where =
-          place == null
-              ? "."
-              : "; see line " + place.getLineNr() + ", column " + place.getColumnNr() + ".";
-      throw refused("The body is not valid JSON" + where, e);
-    }
-    JsonParser json = parser(file);
+  static JsonItems open(ReceivedItems.Source body, PredictionsQuery query) throws IOException {
+    var unused = checkAndCount(body.open());
+    JsonParser json = Json.parser(body.open());
     return new JsonItems(query, json, enterList(json));
   }
 
-  private static JsonParser parser(Path file) throws IOException {
-    return Json.parser(new BufferedInputStream(Files.newInputStream(file)));
+  /** Whether a small body has at most so many items, and no pictures. Throws like {@link #open}. */
+  static boolean hasFewRows(byte[] body, int most) {
+    try {
+      long items = checkAndCount(new ByteArrayInputStream(body));
+      try (JsonParser json = Json.parser(new ByteArrayInputStream(body))) {
+        return items <= most && !enterList(json).equals("pictures");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static long checkAndCount(InputStream body) throws IOException {
+    try (body;
+        JsonParser json = Json.parser(body)) {
+      var unused = enterList(json);
+      long items = 0;
+      for (; json.nextToken() != JsonToken.END_ARRAY; items++) {
+        json.skipChildren();
+      }
+      boolean closed =
+          json.getParsingContext().inRoot() || json.nextToken() == JsonToken.END_OBJECT;
+      if (!closed || json.nextToken() != null) {
+        throw refused(FORM + ", and nothing else.", null);
+      }
+      return items;
+    } catch (JsonProcessingException | CharConversionException e) {
+      throw refused(
+          "The body is not valid JSON"
+              + RequestJsonReader.locationOf(e)
+              + "."
+              + RequestJsonReader.hint(e),
+          e);
+    }
   }
 
   /** Moves to the beginning of the list and returns its name. */
   private static String enterList(JsonParser json) throws IOException {
-    if (json.nextToken() != JsonToken.START_OBJECT || json.nextToken() != JsonToken.FIELD_NAME) {
+    if (json.nextToken() == JsonToken.START_ARRAY) {
+      return "rows";
+    }
+    if (json.currentToken() != JsonToken.START_OBJECT || json.nextToken() != JsonToken.FIELD_NAME) {
       throw refused(FORM + ".", null);
     }
     String name = json.currentName();

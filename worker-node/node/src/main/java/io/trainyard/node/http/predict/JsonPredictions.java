@@ -24,7 +24,7 @@ final class JsonPredictions implements PredictionReceiver, AutoCloseable {
   }
 
   @Override
-  public void begin(List<String> columns, boolean number) throws IOException {
+  public void begin(List<String> columns, int classes) throws IOException {
     json.writeStartObject();
     json.writeArrayFieldStart(PREDICTIONS);
   }

@@ -3,6 +3,7 @@ package io.trainyard.node.http.predict;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.node.http.ClientDisconnectedException;
+import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -17,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Classifies the items of a request and writes the answer to a file. Blocking.
+ * Classifies the items of a request and writes the answer. Blocking.
  *
  * @param clientGone whether nobody waits for the answer any more
  * @param spaceCheck throws if so many more bytes on disk would leave too little free space
@@ -28,35 +29,44 @@ record PredictionAnswerWriter(
     BooleanSupplier clientGone,
     LongConsumer spaceCheck) {
 
-  AnswerFile write(ReceivedItems received, Path file) throws IOException {
-    if (received instanceof ReceivedItems.JsonFile json) {
-      try (JsonItems items = JsonItems.open(json.path(), query)) {
-        return write(items.toItems(), file);
-      }
-    }
-    if (received instanceof ReceivedItems.TableFile table) {
-      spaceCheck.accept(table.mostUnpackedBytes());
-      Path scratch = Files.createDirectory(file.resolveSibling("scratch"));
-      return write(new Items.Table(table.file(), scratch), file);
-    }
-    return write(
-        new PictureItems(((ReceivedItems.PictureFiles) received).files(), query).toItems(), file);
-  }
-
-  private AnswerFile write(Items items, Path file) throws IOException {
+  AnswerHead write(ReceivedItems received, Path file) throws IOException {
     try (OutputStream out =
         new BufferedOutputStream(
             new DiskCheckedOutputStream(Files.newOutputStream(file), spaceCheck))) {
-      if (query.csv()) {
-        PredictionList summary = classify(items, 1, new CsvPredictions(out, query.remarks()));
-        return new AnswerFile(
-            file, "text/csv; charset=utf-8", Map.of(PredictionList.HEADER, AsciiJson.of(summary)));
+      if (received instanceof ReceivedItems.JsonBody json) {
+        return write(json, out);
       }
-      try (JsonPredictions json = new JsonPredictions(out, query.pretty())) {
-        json.end(classify(items, query.top(), json));
+      if (received instanceof ReceivedItems.TableFile table) {
+        spaceCheck.accept(table.mostUnpackedBytes());
+        Path scratch = Files.createDirectory(file.resolveSibling("scratch"));
+        return write(new Items.Table(table.file(), scratch), out);
       }
-      return new AnswerFile(file, BodyFormat.JSON_TYPE, Map.of());
+      return write(
+          new PictureItems(((ReceivedItems.PictureFiles) received).files(), query).toItems(), out);
     }
+  }
+
+  AnswerHead write(ReceivedItems.JsonBody json, OutputStream out) throws IOException {
+    try (JsonItems items = JsonItems.open(json.source(), query)) {
+      return write(items.toItems(), out);
+    }
+  }
+
+  private AnswerHead write(Items items, OutputStream out) throws IOException {
+    if (query.csv()) {
+      PredictionList summary =
+          classify(items, query.top(), new CsvPredictions(out, query.remarks(), query.top()));
+      return new AnswerHead(
+          Map.of(
+              "Content-Type",
+              ResponseOptions.CSV_TYPE,
+              PredictionList.HEADER,
+              AsciiJson.of(summary)));
+    }
+    try (JsonPredictions json = new JsonPredictions(out, query.pretty())) {
+      json.end(classify(items, query.top(), json));
+    }
+    return new AnswerHead(Map.of("Content-Type", BodyFormat.JSON_TYPE));
   }
 
   private PredictionList classify(Items items, int top, PredictionReceiver receiver)
@@ -69,8 +79,8 @@ record PredictionAnswerWriter(
   private PredictionReceiver whileConnected(PredictionReceiver receiver) {
     return new PredictionReceiver() {
       @Override
-      public void begin(List<String> columns, boolean number) throws IOException {
-        receiver.begin(columns, number);
+      public void begin(List<String> columns, int classes) throws IOException {
+        receiver.begin(columns, classes);
       }
 
       @Override

@@ -6,7 +6,6 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RouteRequest;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Locale;
 
 /**
  * What a request for many predictions asks for, without its items.
@@ -34,16 +33,16 @@ record PredictionsQuery(
   /** Reads the headers and query parameters. Throws a TrainyardException if one is not valid. */
   static PredictionsQuery of(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.MODEL_PREDICTIONS, routing, new byte[0]);
-    String accept = routing.request().getHeader("Accept");
+    boolean csv = request.options().csv();
     return new PredictionsQuery(
         request.pathParameter("model"),
         BodyFormat.of(request.mediaType()),
-        request.intParameter("top", DEFAULT_TOP, 1, MAX_TOP),
+        request.intParameter("top", csv ? 1 : DEFAULT_TOP, 1, MAX_TOP),
         request.enumParameter("invert", Invert.class).orElse(Invert.AUTO),
         request.enumParameter("fit", Fit.class).orElse(Fit.AUTO),
         request.booleanParameter("strict"),
         request.booleanParameter("remarks"),
-        accept != null && accept.toLowerCase(Locale.ROOT).contains("text/csv"),
+        csv,
         request.query().containsKey(QueryParameterCheck.PRETTY));
   }
 }

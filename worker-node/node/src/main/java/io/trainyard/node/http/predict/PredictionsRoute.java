@@ -1,49 +1,95 @@
 package io.trainyard.node.http.predict;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.node.http.Http1RequestBody;
+import io.trainyard.node.http.RequestBodyReader;
+import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.service.Predictor;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.util.function.Function;
 
 /**
  * The route that classifies many items. Body and answer are files on disk, so that memory does not
- * grow with them, and so that an error in the last item can still become an error response. Event
- * loop only.
+ * grow with them, and so that an error in the last item can still become an error response. Only a
+ * few items in a small JSON body stay in memory. Event loop only.
  */
 public final class PredictionsRoute {
+  /** Limits the time and the answer of a request in memory. */
+  private static final int FEW_ITEMS = 16;
+
   private final Predictor predictor;
   private final RequestFolders folders;
+  private final RequestExecutor inMemory;
 
-  public PredictionsRoute(Predictor predictor, RequestFolders folders) {
+  public PredictionsRoute(Predictor predictor, RequestFolders folders, RequestExecutor inMemory) {
     this.predictor = predictor;
     this.folders = folders;
+    this.inMemory = inMemory;
   }
 
   public void addTo(RouteHandlers handlers) {
-    handlers.onEventLoop(Route.MODEL_PREDICTIONS, this::handle);
+    handlers.onEventLoop(
+        Route.MODEL_PREDICTIONS, routing -> handle(routing, handlers).onFailure(routing::fail));
   }
 
-  private void handle(RoutingContext routing) {
+  private Future<Void> handle(RoutingContext routing, RouteHandlers handlers) {
     PredictionsQuery query = PredictionsQuery.of(routing);
+    PredictionAnswerWriter writer =
+        new PredictionAnswerWriter(
+            predictor, query, routing.response()::closed, folders::checkFreeSpace);
+    if (isSmallJson(routing.request())) {
+      return handlers.readJson(routing).compose(body -> answerSmall(writer, routing, body));
+    }
     routing.request().setExpectMultipart(query.body() == BodyFormat.FORM);
-    folders.withFolder(routing, folder -> answer(query, routing, folder)).onFailure(routing::fail);
+    return answerOnDisk(
+        writer,
+        routing,
+        folder -> ReceivedItems.receive(query.body(), folders.bodyWriter(routing), folder));
   }
 
-  private Future<Void> answer(PredictionsQuery query, RoutingContext routing, Path folder) {
-    HttpServerResponse response = routing.response();
-    return ReceivedItems.receive(query.body(), folders.bodyWriter(routing), folder)
-        .compose(
-            items ->
-                folders.execute(
-                    routing,
-                    () ->
-                        new PredictionAnswerWriter(
-                                predictor, query, response::closed, folders::checkFreeSpace)
-                            .write(items, folder.resolve("answer"))))
-        .compose(answer -> answer.sendTo(response));
+  private static boolean isSmallJson(HttpServerRequest request) {
+    long bytes = Http1RequestBody.contentLength(request);
+    return bytes > 0
+        && bytes <= RequestExecutors.MAX_ROWS_BYTES
+        && request.getHeader("Expect") == null
+        && RequestBodyReader.isJson(request);
+  }
+
+  private Future<Void> answerSmall(
+      PredictionAnswerWriter writer, RoutingContext routing, byte[] body) {
+    ReceivedItems.JsonBody json = new ReceivedItems.JsonBody(() -> new ByteArrayInputStream(body));
+    if (!JsonItems.hasFewRows(body, FEW_ITEMS)) {
+      return answerOnDisk(writer, routing, folder -> Future.succeededFuture(json));
+    }
+    ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    return inMemory
+        .execute(
+            routing.vertx().getOrCreateContext(),
+            SingleItemPredictRoutes.TIMEOUT,
+            () -> writer.write(json, answer))
+        .compose(head -> head.sendWith(answer.toByteArray(), routing.response()));
+  }
+
+  private Future<Void> answerOnDisk(
+      PredictionAnswerWriter writer,
+      RoutingContext routing,
+      Function<Path, Future<ReceivedItems>> body) {
+    return folders.withFolder(
+        routing,
+        folder -> {
+          Path file = folder.resolve("answer");
+          return body.apply(folder)
+              .compose(items -> folders.execute(routing, () -> writer.write(items, file)))
+              .compose(head -> head.sendWith(file, routing.response()));
+        });
   }
 }

@@ -4,16 +4,23 @@ import io.trainyard.data.table.file.TableLimits;
 import io.trainyard.node.http.upload.BodyFileWriter;
 import io.trainyard.node.service.UploadedFile;
 import io.vertx.core.Future;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The items of a request, as files on disk. */
+/** The items of a request, most often as files on disk. */
 sealed interface ReceivedItems {
-  /** A JSON file as described by the record ItemsRequest. */
-  record JsonFile(Path path) implements ReceivedItems {}
+  /** JSON as described by the record ItemsRequest, or a bare list of rows. */
+  record JsonBody(Source source) implements ReceivedItems {}
+
+  /** Bytes that can be read several times. */
+  @FunctionalInterface
+  interface Source {
+    InputStream open() throws IOException;
+  }
 
   /** A table file with one item in each row. */
   record TableFile(UploadedFile file) implements ReceivedItems {
@@ -40,7 +47,11 @@ sealed interface ReceivedItems {
   static Future<ReceivedItems> receive(BodyFormat format, BodyFileWriter body, Path folder) {
     Path file = folder.resolve("body");
     return switch (format) {
-      case JSON -> body.writeBody(file).map(written -> new JsonFile(file));
+      case JSON ->
+          body.writeBody(file)
+              .map(
+                  written ->
+                      new JsonBody(() -> new BufferedInputStream(Files.newInputStream(file))));
       case TABLE ->
           body.writeBody(file).map(written -> new TableFile(new UploadedFile(file, "The table")));
       case FORM -> {

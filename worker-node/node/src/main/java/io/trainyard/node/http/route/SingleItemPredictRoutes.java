@@ -7,7 +7,7 @@ import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
-import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.service.Predictor;
@@ -27,7 +27,7 @@ public final class SingleItemPredictRoutes {
   private static final int MAX_PICTURE_BYTES = PictureUse.MAX_FILE_BYTES;
 
   /** Long enough for the first prediction, which loads the maths library. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Predictor predictor;
 
@@ -35,18 +35,23 @@ public final class SingleItemPredictRoutes {
     this.predictor = predictor;
   }
 
-  public void addTo(RouteHandlers handlers, RequestExecutor executor) {
+  public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
-        Route.MODEL_PREDICT, executor, PICTURE_TYPES, MAX_PICTURE_BYTES, TIMEOUT, this::predict);
+        Route.MODEL_PREDICT,
+        executors::forItem,
+        PICTURE_TYPES,
+        MAX_PICTURE_BYTES,
+        TIMEOUT,
+        this::predict);
     handlers.onExecutorWithFile(
         Route.MODEL_INPUTS,
-        executor,
+        executors.rows(),
         Set.of(),
         0,
         TIMEOUT,
         request -> predictor.inputs(request.pathParameter("model")));
     handlers.onExecutorWithFile(
-        Route.MODEL_TEST_ITEMS, executor, Set.of(), 0, TIMEOUT, this::testItems);
+        Route.MODEL_TEST_ITEMS, executors.predictions(), Set.of(), 0, TIMEOUT, this::testItems);
   }
 
   private SampleList testItems(RouteRequest request) throws IOException {

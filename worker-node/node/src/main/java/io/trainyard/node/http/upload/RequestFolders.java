@@ -39,7 +39,9 @@ public final class RequestFolders {
     if (expected > maxBytes + MAX_FRAMING_BYTES) {
       throw BodyFileWriter.tooLarge(maxBytes);
     }
-    request.pause();
+    if (!request.isEnded()) {
+      request.pause();
+    }
     return execute(routing, () -> tempFolder.createFolder(expected))
         .compose(
             folder -> {

@@ -57,8 +57,8 @@ final class ClassAgreement implements PredictionReceiver {
   }
 
   @Override
-  public void begin(List<String> columns, boolean number) throws IOException {
-    receiver.begin(columns, number);
+  public void begin(List<String> columns, int count) throws IOException {
+    receiver.begin(columns, count);
   }
 
   @Override

@@ -1,13 +1,16 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.model.PredictingModel;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the most recently used models in memory. For one thread at a time. */
+/**
+ * Keeps the most recently used models in memory. Any thread may find a model; only the maths thread
+ * may change the cache.
+ */
 final class ModelCache {
   /** Users compare several models side by side. */
   static final int MAX_MODELS = 4;
@@ -15,15 +18,16 @@ final class ModelCache {
   /** Limits all models together to 128 MB, which are outside the heap. */
   static final long MAX_PARAMETERS = NetworkLayout.MAX_TRAINABLE_PARAMETERS;
 
-  private final LinkedHashMap<String, TrainedModel> models = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<String, PredictingModel> models =
+      new LinkedHashMap<>(16, 0.75f, true);
 
-  @Nullable TrainedModel find(String blobId) {
+  synchronized @Nullable PredictingModel find(String blobId) {
     return models.get(blobId);
   }
 
   /** Releases the least recently used models until the new one fits. */
-  void evictFor(long parameters) {
-    Iterator<Map.Entry<String, TrainedModel>> eldest = models.entrySet().iterator();
+  synchronized void evictFor(long parameters) {
+    Iterator<Map.Entry<String, PredictingModel>> eldest = models.entrySet().iterator();
     while (eldest.hasNext()
         && (models.size() >= MAX_MODELS || parameters() + parameters > MAX_PARAMETERS)) {
       eldest.next().getValue().release();
@@ -31,15 +35,15 @@ final class ModelCache {
     }
   }
 
-  void add(String blobId, TrainedModel model) {
+  synchronized void add(String blobId, PredictingModel model) {
     // The size of a checkpoint tells its parameters only roughly.
     evictFor(model.provenance().totalParameters());
     models.put(blobId, model);
   }
 
   /** Releases all models. */
-  void clear() {
-    models.values().forEach(TrainedModel::release);
+  synchronized void clear() {
+    models.values().forEach(PredictingModel::release);
     models.clear();
   }
 

@@ -1,9 +1,11 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param familiarity null if the model has no test for unfamiliar items
  * @param batchSize how many items go through its network together
  * @param wasCached whether it was already in memory
+ * @param inHeap the model, if any thread can compute with it
  */
 record OpenModel(
     ModelFileReference file,
     ModelProvenance provenance,
     @Nullable Familiarity familiarity,
     int batchSize,
-    boolean wasCached) {
+    boolean wasCached,
+    @Nullable HeapModel inHeap) {
+
+  /** 0 if the model predicts a number. */
+  int classes() {
+    return NumberLabel.of(provenance.preparation()) == null ? provenance.classes() : 0;
+  }
 
   /** Null if the more probable class wins. */
   @Nullable Double threshold() {

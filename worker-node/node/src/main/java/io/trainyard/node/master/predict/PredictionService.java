@@ -165,7 +165,7 @@ public final class PredictionService implements Predictor {
       throws IOException {
     encoder.checkKind(items.kind());
     ItemReader reader = items.reader();
-    receiver.begin(List.of("item"), NumberLabel.of(open.provenance().preparation()) != null);
+    receiver.begin(List.of("item"), open.classes());
     PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
     for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();

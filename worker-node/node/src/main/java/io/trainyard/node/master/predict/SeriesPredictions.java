@@ -18,7 +18,7 @@ record SeriesPredictions(
     List<String> classes = model.provenance().labels();
     ClassAgreement agreement = new ClassAgreement(columns.size() - 1, classes, receiver);
     PredictionBatch batch = new PredictionBatch(networks, model, top, strict, agreement);
-    agreement.begin(columns, preparation.numberLabel() != null);
+    agreement.begin(columns, model.classes());
     NewRecordings recordings = new NewRecordings(preparation);
     recordings.read(
         new DatasetFile(table.file().path(), table.file().name()),

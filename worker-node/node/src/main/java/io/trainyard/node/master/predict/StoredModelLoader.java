@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.PredictingModel;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class StoredModelLoader {
    *
    * @param makeRoom is told the number of parameters before they take memory
    */
-  Optional<TrainedModel> load(ModelFileReference reference, LongConsumer makeRoom)
+  Optional<PredictingModel> load(ModelFileReference reference, LongConsumer makeRoom)
       throws IOException {
     if (reference.bytes() > MAX_BYTES) {
       throw TrainedModel.tooLargeForPrediction();
@@ -68,11 +69,11 @@ public final class StoredModelLoader {
     }
   }
 
-  private static TrainedModel read(ModelFileReference reference, Path file, LongConsumer makeRoom)
-      throws IOException {
+  private static PredictingModel read(
+      ModelFileReference reference, Path file, LongConsumer makeRoom) throws IOException {
     if (reference.stage() == Stage.FINAL) {
       makeRoom.accept(ModelFile.readProvenance(file).totalParameters());
-      return ModelFile.readForPrediction(file);
+      return ModelFile.readToServe(file);
     }
     makeRoom.accept(reference.bytes() / BYTES_PER_PARAMETER);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {

@@ -6,8 +6,9 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.model.PredictingModel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the networks of stored models and runs them, one at a time. The maths library is loaded
- * with the first one. Blocking; safe for use by any thread.
+ * Loads the networks of stored models and runs them. Those that need the maths library run one at a
+ * time, and the first of them loads it. Blocking; safe for use by any thread.
  */
 final class StoredNetworks {
   /** 8 MB for each request. */
@@ -47,9 +48,13 @@ final class StoredNetworks {
    * the newest one again.
    */
   OpenModel open(Supplier<ModelFileReference> newest) {
+    ModelFileReference file = newest.get();
+    PredictingModel known = cache.find(file.blobId());
+    if (known != null) {
+      return opened(file, known, true);
+    }
     return onMathsThread(
         () -> {
-          ModelFileReference file = newest.get();
           Optional<OpenModel> found = tryOpen(file);
           return found.isPresent()
               ? found.get()
@@ -85,6 +90,9 @@ final class StoredNetworks {
 
   /** The model's answer for the numbers that the network receives. */
   float[][] classify(OpenModel model, List<float[]> items) {
+    if (model.inHeap() != null) {
+      return model.inHeap().predictNumbers(items);
+    }
     return onMathsThread(
         () ->
             // Predictions with other models may have removed it from memory.
@@ -93,15 +101,21 @@ final class StoredNetworks {
 
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {
     boolean cached = cache.find(file.blobId()) != null;
-    return load(file)
-        .map(
-            model ->
-                new OpenModel(
-                    file, model.provenance(), model.familiarity(), batchSize(model), cached));
+    return load(file).map(model -> opened(file, model, cached));
+  }
+
+  private static OpenModel opened(ModelFileReference file, PredictingModel model, boolean cached) {
+    return new OpenModel(
+        file,
+        model.provenance(),
+        model.familiarity(),
+        batchSize(model),
+        cached,
+        model instanceof HeapModel heap ? heap : null);
   }
 
   /** The items of a batch are on the heap, and much larger than their embeddings. */
-  private static int batchSize(TrainedModel model) {
+  private static int batchSize(PredictingModel model) {
     ModelProvenance provenance = model.provenance();
     int fitting = Math.max(1, MAX_ENCODED_NUMBERS / new ItemShape(provenance.itemShape()).size());
     return provenance
@@ -110,12 +124,12 @@ final class StoredNetworks {
         .orElseGet(model::batchSize);
   }
 
-  private Optional<TrainedModel> load(ModelFileReference file) throws IOException {
-    TrainedModel known = cache.find(file.blobId());
+  private Optional<PredictingModel> load(ModelFileReference file) throws IOException {
+    PredictingModel known = cache.find(file.blobId());
     if (known != null) {
       return Optional.of(known);
     }
-    Optional<TrainedModel> fresh = loader.load(file, cache::evictFor);
+    Optional<PredictingModel> fresh = loader.load(file, cache::evictFor);
     fresh.ifPresent(model -> cache.add(file.blobId(), model));
     return fresh;
   }

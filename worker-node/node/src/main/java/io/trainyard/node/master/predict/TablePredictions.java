@@ -23,7 +23,7 @@ record TablePredictions(
       ClassAgreement agreement =
           new ClassAgreement(preparation, model.provenance().labels(), rows.columns(), receiver);
       PredictionBatch batch = new PredictionBatch(networks, model, top, strict, agreement);
-      agreement.begin(rows.columns(), preparation.numberLabel() != null);
+      agreement.begin(rows.columns(), model.classes());
 
       long number = 0;
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {

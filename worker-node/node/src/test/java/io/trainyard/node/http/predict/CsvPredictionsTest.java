@@ -17,7 +17,7 @@ class CsvPredictionsTest {
   void writesNoFormulas() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    new CsvPredictions(out, false).begin(List.of("=1+1", "-5"), false);
+    new CsvPredictions(out, false, 1).begin(List.of("=1+1", "-5"), 2);
 
     assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("'=1+1,-5,prediction");
   }
@@ -25,11 +25,11 @@ class CsvPredictionsTest {
   @Test
   void remarksFollowTheAnswer() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, true);
+    CsvPredictions csv = new CsvPredictions(out, true, 1);
     List<ClassProbability> same = List.of(new ClassProbability(0, "=same", 0.75));
     List<UnfamiliarCell> far = List.of(new UnfamiliarCell("notes", "-9", "1", "2"));
 
-    csv.begin(List.of("notes"), false);
+    csv.begin(List.of("notes"), 2);
     csv.add(List.of("-9"), new ItemPrediction("1", same, null, null, null, true, far, null));
     csv.add(
         List.of("@anna"),
@@ -45,11 +45,27 @@ class CsvPredictionsTest {
   }
 
   @Test
+  void topAddsColumnsForAsManyClassesAsTheModelHas() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CsvPredictions csv = new CsvPredictions(out, false, 5);
+    List<ClassProbability> both =
+        List.of(new ClassProbability(1, "b", 0.75), new ClassProbability(0, "a", 0.25));
+
+    csv.begin(List.of("x"), 2);
+    csv.add(List.of("1"), new ItemPrediction("1", List.of(), null, "Refused."));
+    csv.add(List.of("2"), new ItemPrediction("2", both, null, null));
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly(
+            "x,prediction,probability,prediction2,probability2", "1,,,,", "2,b,0.75,a,0.25");
+  }
+
+  @Test
   void aNumberHasThreeColumns() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    CsvPredictions csv = new CsvPredictions(out, false);
+    CsvPredictions csv = new CsvPredictions(out, false, 1);
 
-    csv.begin(List.of("low"), true);
+    csv.begin(List.of("low"), 0);
     csv.add(
         List.of("a"),
         new ItemPrediction(

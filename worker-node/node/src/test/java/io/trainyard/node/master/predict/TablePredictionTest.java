@@ -281,7 +281,7 @@ class TablePredictionTest {
     PredictionReceiver receiver =
         new PredictionReceiver() {
           @Override
-          public void begin(List<String> columns, boolean number) {
+          public void begin(List<String> columns, int classes) {
             assertThat(columns).containsExactly("name", "age", "sex", "pet");
           }
 
