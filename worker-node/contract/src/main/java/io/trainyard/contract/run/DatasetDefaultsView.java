@@ -10,15 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param dataset id of the dataset
  * @param models one entry for each model type; the best one from scratch comes first
  * @param recommended what a run without a model type gets; null from older nodes
+ * @param expected null from older nodes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetDefaultsView(
-    String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
+    String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended, @Nullable ExpectedTimes expected) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
   }
 
-  /** Defaults without a recommendation. */
+  /** Defaults without times. */
+public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
+this(dataset, models, recommended, null);
+}
+
+/** Defaults without a recommendation. */
   public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models) {
     this(dataset, models, null);
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -16,13 +17,12 @@ public record RunSettings(ClusterMeans cluster) {
   /** The defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
-    return new DatasetDefaultsView(
-        data.view().id(),
-        ModelSuitability.of(data),
-        new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters()));
-  }
+    Recommendation best = new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
+List<ModelDefaultsView> models = ModelSuitability.of(data);
+return new DatasetDefaultsView(data.view().id(), models, best, new TrainingTime(data, cluster).of(best, models));
+}
 
-  /**
+/**
    * The settings of a run. Those of the request win.
    *
    * @param model null to choose it

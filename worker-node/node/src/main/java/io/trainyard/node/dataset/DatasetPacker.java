@@ -1,5 +1,7 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
@@ -112,7 +114,18 @@ final class DatasetPacker {
     return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
   }
 
-  private static DatasetManifest manifest(
+  /** What {@link #store} would give, but without chunks and origins. Stores nothing. */
+static PackedDataset plan(NewDatasetItems input) {
+StoredOrder order = new StoredOrder(input);
+List<DatasetSplit> splits = Stream.of(Split.values()).map(split -> new DatasetSplit(order.indices(split).count(), List.of())).toList();
+try {
+return new PackedDataset(manifest(input, splits, ItemNotes.storeGroups(order, blob -> {}), null), List.of());
+} catch (IOException e) {
+throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);
+}
+}
+
+private static DatasetManifest manifest(
       NewDatasetItems input,
       List<DatasetSplit> splits,
       @Nullable StoredGroups groups,

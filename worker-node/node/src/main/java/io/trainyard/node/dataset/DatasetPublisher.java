@@ -135,7 +135,7 @@ final class DatasetPublisher {
             });
   }
 
-  private DatasetView view(
+  DatasetView view(
       String id, String name, DatasetDetails details, PackedDataset packed, boolean full) {
     DatasetManifest manifest = packed.manifest();
     return new DatasetView(

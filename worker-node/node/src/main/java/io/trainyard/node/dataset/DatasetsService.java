@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -225,7 +226,18 @@ public final class DatasetsService implements Datasets {
   }
 
   @Override
-  public ChunkMap chunks(String ref) {
+public Optional<Planned> planned(String uploadId) {
+return uploads.inspect(uploadId, upload -> plan(uploadId, upload.items().dataset()));
+}
+
+private Planned plan(String uploadId, ParsedDataset dataset) {
+PackedDataset packed = DatasetPacker.plan(NewDatasetItems.of(dataset, UPLOAD));
+DatasetDetails details = new DatasetDetails(UPLOAD, List.of(), List.of());
+return new Planned(datasetPublisher.view(uploadId, uploadId, details, packed, false), packed.manifest());
+}
+
+@Override
+public ChunkMap chunks(String ref) {
     DatasetView view = catalog.find(ref);
     return chunkCopyCounter.locate(view.id(), catalog.manifest(view.id()));
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import java.util.function.Function;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -165,7 +166,12 @@ public final class StagedUploads implements Uploads {
     return require(id).view();
   }
 
-  private PendingUpload require(String id) {
+  /** Reads an upload while nothing changes it; empty if there is none with this id. */
+<T> Optional<T> inspect(String id, Function<PendingUpload, T> read) {
+return locks.withLock(id, () -> Optional.ofNullable(pendingUploads.get(id)).map(read));
+}
+
+private PendingUpload require(String id) {
     PendingUpload found = pendingUploads.get(id);
     if (found == null) {
       throw new TrainyardException(

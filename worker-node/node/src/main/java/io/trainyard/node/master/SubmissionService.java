@@ -64,7 +64,7 @@ public final class SubmissionService {
   }
 
   DatasetDefaultsView defaults(String dataset) {
-    return settings.defaults(datasets.require(dataset));
+    return settings.defaults(datasets.requireOrPlan(dataset));
   }
 
   /** Submits a run that is not derived from another one; without a model type, chooses one. */

@@ -1,5 +1,6 @@
 package io.trainyard.node.service;
 
+import java.util.Optional;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -47,4 +48,10 @@ public interface Datasets {
 
   /** Loads all chunks of the dataset into Redis. */
   WarmAnswer warm(String ref);
+
+/** The dataset that an upload would become; empty if no upload has this id. */
+default Optional<Planned> planned(String uploadId) { return Optional.empty(); }
+
+/** A dataset that is not stored: it has the id of its upload, and no chunks. */
+record Planned(DatasetView view, DatasetManifest manifest) {}
 }

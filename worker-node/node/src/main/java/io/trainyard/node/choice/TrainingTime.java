@@ -1,0 +1,63 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.DatasetView;
+import java.util.EnumMap;
+import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.Hyperparameters;
+import java.util.List;
+import java.util.Map;
+import io.trainyard.contract.run.ModelDefaultsView;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.contract.run.Recommendation;
+/** Estimates how long runs take, from the operations that their networks need. */
+record TrainingTime(TrainingData data, ClusterMeans cluster) {
+  /** What a worker computes on one core, in each second. */
+  private static final double OPERATIONS = 50e9;
+
+  /** A multiplication and an addition, once forwards and twice backwards. */
+  private static final int OPERATIONS_PER_USE = 6;
+
+  /** The optimizer waits for memory, which takes as long as so many operations for each weight. */
+  private static final int OPERATIONS_PER_UPDATE = 100;
+
+  /** Loading the data, and testing, assessing and storing the model. */
+  private static final int OTHER_SECONDS = 10;
+
+  ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
+    Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
+    for (ModelDefaultsView one : models) {
+      Hyperparameters defaults = one.hyperparameters();
+      if (defaults != null) {
+        fromScratch.put(one.model(), seconds(one.model(), defaults));
+      }
+    }
+    // The recommendation for a dataset that no model can learn has no network to count.
+    long recommended = fromScratch.isEmpty() ? 0 : seconds(best.model(), best.hyperparameters());
+    return new ExpectedTimes(recommended, fromScratch);
+  }
+
+  private long seconds(ModelType model, Hyperparameters settings) {
+    int workers = Math.max(1, cluster.workers());
+    double encoding =
+        data.embedding(settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0) * data.view().items();
+    double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
+    double shared = encoding / workers + learning / Math.min(workers, settings.folds());
+    return OTHER_SECONDS + Math.round(shared / OPERATIONS);
+  }
+
+  /** With folds, all networks but one learn each item. */
+  private double items(Hyperparameters settings) {
+    DatasetView view = data.view();
+    return settings.folds() > 1
+        ? (settings.folds() - 1.0) * (view.trainingItems() + view.validationItems())
+        : view.trainingItems();
+  }
+
+  private double operationsPerItem(ModelType model, Hyperparameters settings) {
+    NetworkLayout layout = data.layout(model, settings);
+    double uses = layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
+    double updates = (double) layout.parameters() / settings.batchSize();
+    return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
+  }
+}

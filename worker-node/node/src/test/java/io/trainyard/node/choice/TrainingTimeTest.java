@@ -1,0 +1,29 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.ModelType;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TrainingTimeTest {
+  private static ExpectedTimes of(TrainingData data) {
+    return Objects.requireNonNull(new RunSettings(new FakeMeans()).defaults(data).expected());
+  }
+
+  @Test
+  void aCnnOnAsManyDrawingsAsMnistHasTakesAboutHalfAMinute() {
+    assertThat(of(ExampleData.drawings(70_000)).recommendedSeconds()).isBetween(20L, 70L);
+  }
+
+  @Test
+  void encodingManyPhotosTakesMinutes() {
+    assertThat(of(ExampleData.pictures(150, 224, 3)).recommendedSeconds()).isLessThan(60);
+    assertThat(of(ExampleData.pictures(2000, 224, 3)).recommendedSeconds()).isGreaterThan(120);
+  }
+
+  @Test
+  void aModelTypeThatCannotLearnTheDatasetHasNoTime() {
+    assertThat(of(ExampleData.table(500)).fromScratchSeconds()).containsOnlyKeys(ModelType.MLP);
+  }
+}
