@@ -1,115 +1,139 @@
 package io.trainyard.desktop.control;
 
+import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.scene.shape.Rectangle;
 
-/** Sample items: images, or the first rows of a table. */
+/**
+ * Sample items as the user knows them: pictures and recordings by class, or the rows of a table.
+ */
 public final class DatasetSamplesView {
-  private static final int MAX_ROWS = 6;
-  private static final int MAX_COLUMNS = 8;
-  private static final double PICTURE_SIZE = 36;
-  private static final double TEXT_WIDTH = 180;
+  private static final double NAME_WIDTH = 110;
+  private static final double TILE_HEIGHT = 56;
+  private static final double RECORDING_WIDTH = 132;
+  private static final double GAP = 6;
+  private static final int MAX_IN_CLASS = 10;
 
-  private final VBox content = new VBox();
+  private final Translations texts;
+  private final VBox content = new VBox(8);
+
+  public DatasetSamplesView(Translations texts) {
+    this.texts = texts;
+  }
 
   public Node node() {
     return content;
   }
 
-  public void show(List<String> columns, List<ItemSample> samples) {
-    boolean pictures = samples.stream().anyMatch(sample -> sample.png() != null);
-    content.getChildren().setAll(pictures ? pictures(samples) : table(columns, samples));
+  /** Whether these are pictures or recordings, which are shown with the sizes of their classes. */
+  public static boolean areDrawn(List<ItemSample> samples) {
+    return samples.stream().anyMatch(one -> one.png() != null || one.recording() != null);
+  }
+
+  /**
+   * Shows the samples.
+   *
+   * @param label the name of the column to predict
+   * @param classes empty if the label is a number
+   */
+  public void show(
+      List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
+    if (!areDrawn(samples)) {
+      content.getChildren().setAll(SampleRows.of(columns, samples, label));
+    } else if (classes.isEmpty()) {
+      FlowPane tiles = new FlowPane(GAP, GAP);
+      samples.forEach(
+          one -> tiles.getChildren().add(new VBox(tile(one), LabelFactory.caption(one.label()))));
+      content.getChildren().setAll(tiles);
+    } else {
+      Map<String, List<ItemSample>> byClass =
+          samples.stream().collect(Collectors.groupingBy(ItemSample::label));
+      List<ClassCount> shown =
+          classes.stream().filter(one -> byClass.containsKey(one.name())).toList();
+      content
+          .getChildren()
+          .setAll(
+              shown.stream()
+                  .map(one -> row(one, byClass.getOrDefault(one.name(), List.of())))
+                  .toList());
+      showOthers(classes.stream().filter(one -> !byClass.containsKey(one.name())).toList());
+    }
   }
 
   public void clear() {
     content.getChildren().clear();
   }
 
-  private static Node pictures(List<ItemSample> samples) {
-    FlowPane pane = new FlowPane(5, 8);
-    for (ItemSample sample : samples) {
-      Image image = new Image(new ByteArrayInputStream(sample.picture()));
-      ImageView view = new ImageView(image);
-      view.setPreserveRatio(true);
-      view.setFitWidth(PICTURE_SIZE);
-      view.setFitHeight(PICTURE_SIZE);
-      // Smoothing would blur small images when they are enlarged.
-      view.setSmooth(image.getWidth() > PICTURE_SIZE);
-      HBox frame = new HBox(view);
-      frame.getStyleClass().add("sample");
-      frame.setAccessibleText(sample.label());
-      Tooltip.install(frame, new Tooltip(sample.label()));
-      pane.getChildren().add(frame);
+  private void showOthers(List<ClassCount> classes) {
+    if (!classes.isEmpty()) {
+      String names =
+          classes.stream()
+              .map(one -> one.name() + " (" + texts.formats().integer(one.items()) + ")")
+              .collect(Collectors.joining(", "));
+      content
+          .getChildren()
+          .add(LabelFactory.wrapped(texts.get("datasets.otherClasses", names), "muted"));
     }
-    return pane;
   }
 
-  private static Node table(List<String> columns, List<ItemSample> samples) {
-    GridPane grid = new GridPane();
-    grid.setHgap(18);
-    grid.setVgap(5);
-    List<String> texts =
-        samples.isEmpty() ? List.of() : List.copyOf(textsOf(samples.get(0)).keySet());
-    // The last columns are the lengths of the texts.
-    int shown = Math.max(0, Math.min(MAX_COLUMNS, columns.size()) - texts.size());
-    for (int column = 0; column < texts.size(); column++) {
-      grid.add(LabelFactory.caption(texts.get(column)), column, 0);
-    }
-    for (int column = 0; column < shown; column++) {
-      grid.add(whole(LabelFactory.caption(columns.get(column))), texts.size() + column, 0);
-    }
-    for (int row = 0; row < Math.min(MAX_ROWS, samples.size()); row++) {
-      ItemSample sample = samples.get(row);
-      List<String> values = sample.values() == null ? List.of() : sample.values();
-      for (int column = 0; column < texts.size(); column++) {
-        grid.add(text(textsOf(sample).getOrDefault(texts.get(column), "")), column, row + 1);
-      }
-      for (int column = 0;
-          column < Math.min(texts.isEmpty() ? MAX_COLUMNS : shown, values.size());
-          column++) {
-        Label cell = whole(LabelFactory.of(values.get(column), "sample-row"));
-        grid.add(cell, texts.size() + column, row + 1);
-      }
-      grid.add(whole(LabelFactory.strong(sample.label())), MAX_COLUMNS, row + 1);
-    }
-    ScrollPane scroll = new ScrollPane(grid);
-    scroll.setFitToHeight(true);
-    scroll.setFitToWidth(!texts.isEmpty());
-    scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    return scroll;
+  private Node row(ClassCount count, List<ItemSample> samples) {
+    VBox name =
+        new VBox(
+            2,
+            LabelFactory.wrapped(count.name(), "strong"),
+            LabelFactory.caption(texts.get("datasets.items", count.items())));
+    name.setMinWidth(NAME_WIDTH);
+    name.setMaxWidth(NAME_WIDTH);
+    name.setAlignment(Pos.CENTER_LEFT);
+    // Tiles that do not fit wrap into a second line, which is not shown.
+    FlowPane tiles =
+        new FlowPane(
+            GAP,
+            GAP,
+            samples.stream()
+                .limit(MAX_IN_CLASS)
+                .map(DatasetSamplesView::tile)
+                .toArray(Node[]::new));
+    tiles.setMinHeight(TILE_HEIGHT);
+    tiles.setPrefHeight(TILE_HEIGHT);
+    tiles.setMaxHeight(TILE_HEIGHT);
+    Rectangle firstLine = new Rectangle(0, TILE_HEIGHT);
+    firstLine.widthProperty().bind(tiles.widthProperty());
+    tiles.setClip(firstLine);
+    HBox.setHgrow(tiles, Priority.ALWAYS);
+    return LabelFactory.line(12, name, tiles);
   }
 
-  private static Map<String, String> textsOf(ItemSample sample) {
-    return Objects.requireNonNullElse(sample.texts(), Map.of());
-  }
-
-  /** As much of a text as fits into a line; its tooltip has all of it. */
-  private static Label text(String text) {
-    Label cell = LabelFactory.of(text.replaceAll("\\s+", " "), "muted");
-    cell.setMinWidth(TEXT_WIDTH);
-    Tooltip whole = new Tooltip(text);
-    whole.setWrapText(true);
-    whole.setMaxWidth(3 * TEXT_WIDTH);
-    cell.setTooltip(whole);
-    return cell;
-  }
-
-  /** A wide table is scrolled, not squeezed. */
-  private static Label whole(Label label) {
-    label.setMinWidth(Label.USE_PREF_SIZE);
-    return label;
+  private static Node tile(ItemSample sample) {
+    RecordingSample recording = sample.recording();
+    if (recording != null) {
+      return new RecordingPlot(recording, RECORDING_WIDTH, TILE_HEIGHT);
+    }
+    Image image = new Image(new ByteArrayInputStream(sample.picture()));
+    ImageView view = new ImageView(image);
+    view.setPreserveRatio(true);
+    view.setFitWidth(2 * TILE_HEIGHT);
+    view.setFitHeight(TILE_HEIGHT);
+    // Smoothing would blur small images when they are enlarged.
+    view.setSmooth(image.getHeight() > TILE_HEIGHT);
+    view.setAccessibleText(sample.label());
+    Tooltip.install(view, new Tooltip(Objects.requireNonNullElse(sample.file(), sample.label())));
+    return view;
   }
 }

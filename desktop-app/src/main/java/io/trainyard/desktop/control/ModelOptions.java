@@ -4,10 +4,12 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param dataset null if it is not stored yet
  * @param models the best model type from scratch comes first
  * @param recommendation null from a master that has no encoders
+ * @param expected null from an older master
  */
 public record ModelOptions(
     @Nullable DatasetView dataset,
     List<ModelDefaultsView> models,
-    @Nullable Recommendation recommendation) {
+    @Nullable Recommendation recommendation,
+    @Nullable ExpectedTimes expected) {
   /** For a dataset that is not stored yet. */
   public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null);
 
@@ -31,8 +35,16 @@ public record ModelOptions(
     models = List.copyOf(models);
   }
 
+  public ModelOptions(
+      @Nullable DatasetView dataset,
+      List<ModelDefaultsView> models,
+      @Nullable Recommendation recommendation) {
+    this(dataset, models, recommendation, null);
+  }
+
   public static ModelOptions of(DatasetView dataset, DatasetDefaultsView defaults) {
-    return new ModelOptions(dataset, defaults.models(), defaults.recommended());
+    return new ModelOptions(
+        dataset, defaults.models(), defaults.recommended(), defaults.expected());
   }
 
   /** The option to select for a user who has chosen none. */
@@ -84,6 +96,17 @@ public record ModelOptions(
     return fromScratch(option)
         .map(ModelDefaultsView::hyperparameters)
         .orElseGet(() -> Hyperparameters.defaultsOf(option.type()));
+  }
+
+  /** About how long the option takes with its defaults; empty if the master does not say. */
+  public Optional<Duration> timeOf(ModelOption option) {
+    if (expected == null || (option.pretrained() && !option.equals(best()))) {
+      return Optional.empty();
+    }
+    return option.equals(best())
+        ? Optional.of(Duration.ofSeconds(expected.recommendedSeconds()))
+        : Optional.ofNullable(expected.fromScratchSeconds().get(option.type()))
+            .map(Duration::ofSeconds);
   }
 
   private Optional<ModelDefaultsView> fromScratch(ModelOption option) {

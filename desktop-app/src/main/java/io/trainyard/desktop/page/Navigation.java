@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page;
 
 import io.trainyard.contract.run.RunView;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Opens pages of the window. Call it on the JavaFX thread. */
@@ -18,6 +19,9 @@ public interface Navigation {
 
   /** Opens the New training page with this dataset selected. */
   void trainOn(String dataset);
+
+  /** Uploads files or folders and shows what they contain. Starts a cluster if none is running. */
+  void addData(List<Path> files);
 
   /** Starts a cluster on this computer and shows the progress. */
   void startLocalCluster();

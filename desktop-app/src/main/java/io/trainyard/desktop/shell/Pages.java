@@ -65,6 +65,10 @@ final class Pages implements AutoCloseable {
     return (SearchesPage) get(PageName.SEARCHES);
   }
 
+  DatasetsPage datasets() {
+    return (DatasetsPage) get(PageName.DATASETS);
+  }
+
   NewTrainingPage training() {
     return (NewTrainingPage) get(PageName.TRAINING);
   }

@@ -14,6 +14,7 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.home.SavedCluster;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.datasets.DropInvitation;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
@@ -38,7 +39,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Offers to start a cluster on this computer, and shows the progress. */
+/** Asks for data, offers to start a cluster on this computer, and shows the progress. */
 final class WelcomePanel {
   private static final double WIDTH = 648;
 
@@ -50,6 +51,7 @@ final class WelcomePanel {
   private final VBox column = new VBox(16);
   private final ScrollPane node = new ScrollPane(column);
   private final SavedClusterButtons saved;
+  private final DropInvitation invitation;
   private final VBox card = new VBox(12);
   private final VBox services = new VBox();
   private final Label clock = LabelFactory.muted("");
@@ -80,12 +82,15 @@ final class WelcomePanel {
     card.setMaxWidth(WIDTH);
     card.setMaxHeight(VBox.USE_PREF_SIZE);
     card.setMinHeight(VBox.USE_PREF_SIZE);
-    card.setStyle("-fx-padding: 28;");
+    card.setStyle("-fx-padding: 20 24 20 24;");
+    invitation = new DropInvitation(context);
+    invitation.setMaxWidth(WIDTH);
+    invitation.managedProperty().bind(invitation.visibleProperty());
     TitledCard help = KeyboardShortcutsCard.of(texts);
     help.setMaxWidth(WIDTH);
     help.setMinHeight(VBox.USE_PREF_SIZE);
     saved.node().setMaxWidth(WIDTH);
-    column.getChildren().addAll(card, saved.node(), help);
+    column.getChildren().addAll(invitation, card, saved.node(), help);
     column.setAlignment(Pos.CENTER);
     column.getStyleClass().add("page");
     node.setFitToWidth(true);
@@ -112,9 +117,9 @@ final class WelcomePanel {
 
   private void showStartCard(@Nullable Exception failure) {
     failed = failure != null;
+    invitation.setVisible(!failed);
     Button start =
-        Buttons.primary(
-            Material2MZ.PLAY_ARROW, texts.get("welcome.start"), this::startLocalCluster);
+        Buttons.of(Material2MZ.PLAY_ARROW, texts.get("welcome.start"), this::startLocalCluster);
     start.setDefaultButton(true);
     start.setId("start-cluster");
     Button full = Buttons.of(texts.get("welcome.startFull"), () -> start(true));
@@ -126,7 +131,7 @@ final class WelcomePanel {
     HBox others = LabelFactory.line(8, full, docker, settings);
     card.getChildren()
         .setAll(
-            LabelFactory.of(texts.get("welcome.title"), "big-title"),
+            LabelFactory.of(texts.get("welcome.title"), "card-title"),
             LabelFactory.wrapped(texts.get("welcome.text"), "muted"),
             start,
             others,
@@ -143,6 +148,7 @@ final class WelcomePanel {
   }
 
   private void showProgress(String text) {
+    invitation.setVisible(false);
     began = context.clock().instant();
     upSince.clear();
     services.getChildren().clear();

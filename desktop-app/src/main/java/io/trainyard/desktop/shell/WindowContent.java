@@ -3,13 +3,16 @@ package io.trainyard.desktop.shell;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.control.KeyboardFocus;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.Navigation;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -56,6 +59,7 @@ final class WindowContent implements Navigation, AutoCloseable {
       new Timeline(new KeyFrame(Duration.seconds(1), e -> refresh()));
   private final RunEndNotifier notifier;
   private final ContentFocus contentFocus;
+  private final WaitingAction waitingAction;
   private @Nullable Page visiblePage;
 
   /** The page to open when a started cluster answers; null if none was started. */
@@ -90,11 +94,12 @@ final class WindowContent implements Navigation, AutoCloseable {
     lostBanner = new ConnectionLostBanner(context);
     notifier = new RunEndNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
-    build();
+    waitingAction = new WaitingAction(session.connection(), this::startLocalCluster);
+    build(texts);
     bind();
   }
 
-  private void build() {
+  private void build(Translations texts) {
     VBox.setVgrow(content, Priority.ALWAYS);
     pageArea.getChildren().addAll(top.node(), banner, content);
     VBox.setVgrow(pageArea, Priority.ALWAYS);
@@ -107,7 +112,11 @@ final class WindowContent implements Navigation, AutoCloseable {
     content.setAlignment(Pos.TOP_LEFT);
     BorderPane frame = new BorderPane(middle);
     frame.setLeft(side.node());
-    root.getChildren().addAll(frame, search.node());
+    StackPane dropHint = new StackPane(LabelFactory.of(texts.get("shell.drop"), "big-title"));
+    dropHint.getStyleClass().add("drop-hint");
+    dropHint.setMouseTransparent(true);
+    root.getChildren().addAll(frame, search.node(), dropHint);
+    FileDrops.accept(root, this::addData);
   }
 
   private void bind() {
@@ -170,8 +179,29 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void trainOn(String dataset) {
-    pages.training().trainOn(dataset);
-    open(PageName.TRAINING);
+    withRunningCluster(
+        () -> {
+          pages.training().trainOn(dataset);
+          open(PageName.TRAINING);
+        });
+  }
+
+  @Override
+  public void addData(List<Path> files) {
+    withRunningCluster(
+        () -> {
+          open(PageName.DATASETS);
+          pages.datasets().add(files);
+        });
+  }
+
+  private void withRunningCluster(Runnable action) {
+    waitingAction.set(
+        () -> {
+          pageAfterStart = null;
+          action.run();
+        });
+    refresh();
   }
 
   @Override
@@ -194,14 +224,13 @@ final class WindowContent implements Navigation, AutoCloseable {
     connectionChanged();
   }
 
-  /** Returns to the page that was open, or offers the first training in a new cluster. */
+  /** Returns to the page that was open. */
   private void openPageOfStartedCluster() {
     ClusterSnapshot snapshot = session.connection().snapshot().get();
     PageName page = pageAfterStart;
     if (page != null && snapshot.cluster() != null) {
       pageAfterStart = null;
-      boolean first = page == PageName.OVERVIEW && snapshot.runs().isEmpty();
-      open(first ? PageName.TRAINING : page);
+      open(page);
     }
   }
 
@@ -285,6 +314,10 @@ final class WindowContent implements Navigation, AutoCloseable {
     status.refresh();
     side.refresh();
     updateContent();
+    // A cluster that is starting answers before its workers can train.
+    if (!welcome.isBusy()) {
+      waitingAction.proceed();
+    }
   }
 
   @Override

@@ -6,7 +6,9 @@ import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.live.FeedListener;
 import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.live.LiveFeeds;
+import io.trainyard.desktop.live.LiveFeeds.Feed;
 import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.shell.UserNotifications.Notification;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -114,8 +116,13 @@ public final class FakeWindow implements LiveFeeds, UserNotifications, Navigatio
   }
 
   @Override
+  public void addData(List<Path> files) {
+    opened.add("add " + files);
+  }
+
+  @Override
   public void trainOn(String dataset) {
-    throw new UnsupportedOperationException();
+    opened.add("train on " + dataset);
   }
 
   @Override

@@ -7,7 +7,7 @@ import io.trainyard.acceptance.ShellCommand.Result;
 import io.trainyard.contract.encoder.Encoder;
 
 /** The published weights of encoders, which a test cluster has to download. */
-final class RealWeights {
+public final class RealWeights {
   private static final String REQUIRED = "TRAINYARD_TEST_REQUIRE_WEIGHTS";
 
   private RealWeights() {}
@@ -22,7 +22,7 @@ final class RealWeights {
   }
 
   /** Skips the test if they cannot be had. */
-  static void assume(TestCluster cluster, Encoder encoder) {
+  public static void assume(TestCluster cluster, Encoder encoder) {
     assumeTrue(
         fetch(cluster, encoder),
         "The test needs the weights of " + encoder.key() + ", which cannot be fetched.");

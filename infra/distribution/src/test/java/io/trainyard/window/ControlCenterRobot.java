@@ -2,6 +2,8 @@ package io.trainyard.window;
 
 import static org.awaitility.Awaitility.await;
 
+import com.sun.javafx.scene.input.DragboardHelper;
+import com.sun.javafx.tk.Toolkit;
 import io.trainyard.desktop.shell.DesktopApp;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +17,11 @@ import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.DataFormat;
+import javafx.scene.input.DragEvent;
+import javafx.scene.input.Dragboard;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.TransferMode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.testfx.api.FxRobot;
@@ -29,6 +35,7 @@ final class ControlCenterRobot implements AutoCloseable {
   private final FxRobot robot = new FxRobot();
   private final DesktopApp program;
   private final Stage stage;
+  private int clicks;
 
   private ControlCenterRobot(DesktopApp program, Stage stage) {
     this.program = program;
@@ -73,6 +80,55 @@ final class ControlCenterRobot implements AutoCloseable {
     Node node = awaited(query);
     await().atMost(LIMIT).until(() -> on(() -> !node.isDisabled()));
     robot.clickOn(node);
+    clicks++;
+  }
+
+  /** Drops a file on a node. It counts as a click, like the button that opens a file dialog. */
+  void drop(String query, Path file) {
+    Node target = awaited(query);
+    on(
+        () -> {
+          Dragboard board =
+              DragboardHelper.createDragboard(Toolkit.getToolkit().createLocalClipboard());
+          board.setContent(Map.of(DataFormat.FILES, List.of(file.toFile())));
+          target.fireEvent(
+              new DragEvent(
+                  DragEvent.DRAG_DROPPED,
+                  board,
+                  0,
+                  0,
+                  0,
+                  0,
+                  TransferMode.COPY,
+                  null,
+                  target,
+                  null));
+          return target;
+        });
+    clicks++;
+  }
+
+  /** Types into whatever has the keyboard focus, after selecting its text. */
+  void type(String text) {
+    press(KeyCode.SHORTCUT, KeyCode.A);
+    robot.write(text);
+  }
+
+  void awaitFocusWithin(String query) {
+    Node part = awaited(query);
+    await()
+        .atMost(LIMIT)
+        .until(
+            () ->
+                on(
+                    () ->
+                        AccessibilityCheck.visible(part)
+                            .contains(stage.getScene().getFocusOwner())));
+  }
+
+  /** The clicks and drops so far. */
+  int clicks() {
+    return clicks;
   }
 
   /** Replaces the text of a field. */
@@ -144,8 +200,8 @@ final class ControlCenterRobot implements AutoCloseable {
           new Page(KeyCode.DIGIT2, List.of("What will happen", "Multi-layer perceptron")),
           new Page(KeyCode.DIGIT3, List.of("window-run", "Succeeded")),
           new Page(KeyCode.DIGIT4, List.of("Add a run…")),
-          new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Class balance")),
-          new Page(KeyCode.DIGIT6, List.of("window-run", " MB", "Your image")),
+          new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Your data", "Recommended: ")),
+          new Page(KeyCode.DIGIT6, List.of("window-run", "Your image")),
           new Page(KeyCode.DIGIT7, List.of("cassandra-1", "trainyard.journal")),
           new Page(KeyCode.DIGIT8, List.of("New search", "Validation accuracy")),
           new Page(KeyCode.COMMA, List.of("Clusters", "Appearance")));

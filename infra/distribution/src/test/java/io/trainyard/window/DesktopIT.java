@@ -7,6 +7,7 @@ import io.trainyard.acceptance.ShellCommand;
 import io.trainyard.acceptance.TestCluster;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,6 +66,22 @@ class DesktopIT {
   }
 
   @Test
+  void theListOfModelsShowsTheSizeOfTheStoredFile() {
+    long bytes =
+        CLUSTER.getJson("/api/v1/runs").findParents("runId").stream()
+            .filter(run -> run.path("name").asText().equals("window-run"))
+            .findFirst()
+            .orElseThrow()
+            .at("/result/modelBytes")
+            .asLong();
+
+    open(ControlCenterRobot.PAGES.get(5));
+
+    assertThat(bytes).isGreaterThan(1_000_000);
+    window().awaitTexts(List.of(String.format(Locale.ROOT, "%.1f MB", bytes / 1e6)));
+  }
+
+  @Test
   void everyControlHasANameAndEveryTextIsReadable() {
     Set<String> faults = new TreeSet<>();
     for (String theme : List.of("#theme-light", "#theme-dark")) {
@@ -108,10 +125,10 @@ class DesktopIT {
   @Test
   void aRunCanBeStartedAndFollowedToItsEnd() {
     open(ControlCenterRobot.PAGES.get(1));
+    window().on(() -> choose("#dataset", "synthetic-digits"));
     window().click("#model-mlp");
     window().write("#epochs", "1");
     window().write("#name", "by-hand");
-    window().on(() -> choose("#dataset", "synthetic-digits"));
     window().click("#start");
 
     window().awaitTexts(List.of("by-hand", "Succeeded", "Expect about", "Recall"));

@@ -1,10 +1,8 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
-import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Insets;
@@ -51,26 +49,6 @@ final class ClassBalanceBars {
     double height = LINE_HEIGHT * Math.max(2, Math.min(LINES_WITHOUT_SCROLLING, balance.size()));
     node.setMinHeight(height);
     node.setPrefHeight(height);
-    if (balance.isEmpty()) {
-      lines.getChildren().setAll(LabelFactory.wrapped(texts.get("datasets.balanceNone"), "muted"));
-    }
-  }
-
-  /** A label that is a number has no classes to count. */
-  void show(NumberLabel label) {
-    LocalFormats formats = texts.formats();
-    lines
-        .getChildren()
-        .setAll(
-            LabelFactory.wrapped(
-                texts.get(
-                    "datasets.numberRange",
-                    formats.amount(label.levels().lowest()),
-                    formats.amount(label.levels().highest()),
-                    formats.amount(label.median())),
-                "muted"));
-    node.setMinHeight(LINE_HEIGHT);
-    node.setPrefHeight(LINE_HEIGHT);
   }
 
   /** Estimates the width of the longest name. */

@@ -23,6 +23,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   static final double NAME_WIDTH = 124;
   static final double USE_WIDTH = 116;
   static final double GAPS_WIDTH = 44;
+  private static final double PADDING = 12;
 
   private final UploadPreviewViewModel viewModel;
   private final ColumnTexts texts;
@@ -49,6 +50,9 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     gaps.setAlignment(Pos.CENTER_RIGHT);
     note.managedProperty().bind(note.visibleProperty());
     note.setWrapText(true);
+    // A cell asks for the height of its content without saying how wide it may be.
+    note.prefWidthProperty().bind(widthProperty().subtract(PADDING));
+    note.setMinHeight(USE_PREF_SIZE);
     lines = new VBox(4, LabelFactory.line(10, name, use, values, gaps), note);
     // Otherwise, the longest text would set the width of the list.
     lines.setMinWidth(0);

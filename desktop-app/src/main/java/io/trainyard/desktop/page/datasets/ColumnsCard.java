@@ -3,14 +3,12 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.StagedUpload;
-import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
@@ -18,10 +16,13 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The columns of an uploaded table. The user can change what becomes of each. */
 final class ColumnsCard {
+  private static final double ROW_HEIGHT = 37;
+  private static final double REASON_HEIGHT = 20;
+  private static final double MAX_HEIGHT = 480;
+
   private final UploadPreviewViewModel viewModel;
   private final Translations texts;
   private final ListView<ColumnPreview> list = new ListView<>();
@@ -36,15 +37,12 @@ final class ColumnsCard {
     list.setId("columns");
     list.getStyleClass().add("column-list");
     VBox.setVgrow(list, Priority.ALWAYS);
-    Button undo = Buttons.of(Material2MZ.UNDO, texts.get("datasets.undo"), viewModel::undo);
-    undo.getStyleClass().addAll("small", "quiet");
-    undo.visibleProperty().bind(viewModel.undoable());
-    undo.managedProperty().bind(undo.visibleProperty());
-    card = new TitledCard(texts.get("datasets.columns"), headings(), list).withAction(undo);
+    card = new TitledCard(texts.get("datasets.columns"), headings(), list);
     card.getStyleClass().add("columns-card");
     card.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
     VBox.setVgrow(card, Priority.ALWAYS);
     viewModel.error().addListener((o, before, now) -> list.refresh());
+    card.setMinHeight(VBox.USE_PREF_SIZE);
     viewModel.busy().addListener((o, before, now) -> showNote());
   }
 
@@ -77,6 +75,9 @@ final class ColumnsCard {
     List<ColumnPreview> columns = upload.preview().tableColumns();
     if (!list.getItems().equals(columns)) {
       list.getItems().setAll(columns);
+      long reasons = columns.stream().filter(column -> column.reason() != null).count();
+      list.setPrefHeight(
+          Math.min(MAX_HEIGHT, ROW_HEIGHT * columns.size() + REASON_HEIGHT * reasons + 4));
     }
     showNote();
   }

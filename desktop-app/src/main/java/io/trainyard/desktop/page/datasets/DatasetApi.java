@@ -1,14 +1,18 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.desktop.cluster.ClusterConnection;
+import java.util.stream.LongStream;
 
 /** The dataset calls of the cluster. They block: use them in background tasks only. */
 interface DatasetApi {
@@ -16,7 +20,8 @@ interface DatasetApi {
 
   UploadList uploads();
 
-  SampleList samples(String dataset);
+  /** Items of the dataset as they were in the files. */
+  SampleList samples(DatasetView dataset);
 
   StagedUpload stage(NewDataset dataset, TransferProgress progress);
 
@@ -43,8 +48,15 @@ interface DatasetApi {
       }
 
       @Override
-      public SampleList samples(String dataset) {
-        return clusterConnection.client().datasets().samples(dataset);
+      public SampleList samples(DatasetView dataset) {
+        DatasetsClient client = clusterConnection.client().datasets();
+        // Only items that are asked for by position come with their cells.
+        return dataset.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION)
+            ? client.items(
+                dataset.id(),
+                "training",
+                LongStream.range(0, Math.min(5, dataset.trainingItems())).boxed().toList())
+            : client.samples(dataset.id());
       }
 
       @Override

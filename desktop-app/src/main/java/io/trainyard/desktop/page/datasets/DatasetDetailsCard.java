@@ -7,41 +7,36 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.Navigation;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
-import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2AL;
-import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Facts about a dataset, with buttons to train on it or delete it; or why an upload failed. */
+/**
+ * Facts about a dataset, with a button to delete it; or the state of an upload without a preview.
+ */
 final class DatasetDetailsCard {
-  /** Two lines of text. */
-  private static final double MIN_HEIGHT = 40;
-
   private final DatasetsViewModel viewModel;
   private final DatasetTexts datasetTexts;
   private final Translations texts;
-  private final Navigation navigation;
+
   private final VBox lines = new VBox(6);
   private final HBox buttons = new HBox(8);
   private final VBox node = new VBox();
 
-  DatasetDetailsCard(
-      DatasetsViewModel viewModel, DatasetTexts datasetTexts, Navigation navigation) {
+  DatasetDetailsCard(DatasetsViewModel viewModel, DatasetTexts datasetTexts) {
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
     this.texts = datasetTexts.texts();
-    this.navigation = navigation;
   }
 
   Node node() {
@@ -62,32 +57,33 @@ final class DatasetDetailsCard {
       } else {
         showFailed(failed);
       }
+    } else if (entry instanceof DatasetEntry.Uploading uploading) {
+      title = texts.get("datasets.upload", uploading.name());
+      Label progress = LabelFactory.muted("");
+      progress.textProperty().bind(uploading.task().message());
+      lines.getChildren().add(progress);
+      buttons
+          .getChildren()
+          .add(Buttons.of(texts.get("datasets.cancel"), () -> viewModel.cancel(uploading)));
     } else {
       add(List.of(datasetTexts.facts(entry)));
     }
-    ScrollPane scroll = new ScrollPane(lines);
-    scroll.setFitToWidth(true);
-    scroll.setMinHeight(MIN_HEIGHT);
-    VBox.setVgrow(scroll, Priority.ALWAYS);
-    TitledCard card = new TitledCard(title, scroll, buttons);
-    VBox.setVgrow(card, Priority.ALWAYS);
+    TitledCard card = new TitledCard(title, lines, buttons);
+    card.setMinHeight(VBox.USE_PREF_SIZE);
     node.getChildren().setAll(card);
   }
 
   private void showStored(DatasetEntry.Stored dataset) {
+    Optional.ofNullable(dataset.view().numberLabel())
+        .ifPresent(number -> add(List.of(datasetTexts.range(number))));
     add(datasetTexts.storedNotes(dataset.view()));
-    Button train =
-        Buttons.of(
-            Material2MZ.PLAY_ARROW,
-            texts.get("datasets.train"),
-            () -> navigation.trainOn(dataset.view().name()));
     Button remove =
         Buttons.of(
             Material2AL.DELETE_OUTLINE,
             texts.get("datasets.removeIt"),
             () -> confirmRemoval(dataset));
     remove.getStyleClass().add("quiet");
-    buttons.getChildren().addAll(train, LabelFactory.spacer(), remove);
+    buttons.getChildren().addAll(LabelFactory.spacer(), remove);
   }
 
   private void confirmRemoval(DatasetEntry.Stored dataset) {

@@ -4,15 +4,11 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -20,8 +16,8 @@ import org.kordamp.ikonli.material2.Material2AL;
 
 /** The left column: a drop zone, the upload options and the list of datasets. */
 final class DatasetListView {
-  private static final double WIDTH = 270;
-  private static final double MIN_WIDTH = 230;
+  private static final double WIDTH = 240;
+  private static final double MIN_WIDTH = 200;
 
   private final DatasetsViewModel viewModel;
   private final DatasetTexts datasetTexts;
@@ -32,22 +28,17 @@ final class DatasetListView {
    * Creates the list.
    *
    * @param uploadOptions the upload options
-   * @param dropped receives dropped files
    * @param pick opens the file chooser
    */
   DatasetListView(
-      DatasetsViewModel viewModel,
-      DatasetTexts datasetTexts,
-      Node uploadOptions,
-      Consumer<List<Path>> dropped,
-      Runnable pick) {
+      DatasetsViewModel viewModel, DatasetTexts datasetTexts, Node uploadOptions, Runnable pick) {
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
-    ScrollPane scroll = new ScrollPane(lines);
+    ScrollPane scroll = new ScrollPane(new VBox(8, uploadOptions, lines));
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    node = new VBox(dropZone(dropped, pick), uploadOptions, scroll);
+    node = new VBox(dropZone(pick), scroll);
     node.getStyleClass().addAll("card", "dataset-list");
     node.setMinWidth(MIN_WIDTH);
     node.setPrefWidth(WIDTH);
@@ -61,37 +52,13 @@ final class DatasetListView {
     return node;
   }
 
-  private Node dropZone(Consumer<List<Path>> dropped, Runnable pick) {
+  private Node dropZone(Runnable pick) {
     Label hint = LabelFactory.wrapped(datasetTexts.texts().get("datasets.drop"));
     VBox zone = new VBox(hint);
     zone.getStyleClass().add("drop-zone");
     ClickableNode.makeClickable(zone, hint.getText(), pick);
-    acceptDrops(zone, dropped);
-    return zone;
-  }
 
-  /** Lets users drop files on a node. */
-  static void acceptDrops(Node node, Consumer<List<Path>> dropped) {
-    node.setOnDragOver(
-        event -> {
-          if (event.getDragboard().hasFiles()) {
-            event.acceptTransferModes(TransferMode.COPY);
-            if (!node.getStyleClass().contains("over")) {
-              node.getStyleClass().add("over");
-            }
-          }
-          event.consume();
-        });
-    node.setOnDragExited(event -> node.getStyleClass().remove("over"));
-    node.setOnDragDropped(
-        event -> {
-          List<File> files = event.getDragboard().getFiles();
-          if (!files.isEmpty()) {
-            dropped.accept(files.stream().map(File::toPath).toList());
-          }
-          event.setDropCompleted(!files.isEmpty());
-          event.consume();
-        });
+    return zone;
   }
 
   private void refresh() {

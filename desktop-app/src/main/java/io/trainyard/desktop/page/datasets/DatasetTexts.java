@@ -2,17 +2,16 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.ItemShapeTexts;
 import io.trainyard.desktop.text.LocalFormats;
-import io.trainyard.desktop.text.TableInputTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,13 +57,18 @@ record DatasetTexts(Translations texts) {
       List<Integer> itemShape,
       int textColumns,
       @Nullable Integer classes) {
-    String shape =
-        kind.equals(DatasetManifest.TABULAR_CLASSIFICATION)
-            ? TableInputTexts.of(texts, itemShape.get(0), textColumns)
-            : itemShape.stream().map(String::valueOf).collect(Collectors.joining(" \u00d7 "));
+    String shape = ItemShapeTexts.of(texts, kind, itemShape, textColumns);
     return classes == null
         ? texts.get("datasets.numberFacts", formats().integer(items), shape)
         : texts.get("datasets.facts", formats().integer(items), shape, classes);
+  }
+
+  String range(NumberLabel label) {
+    return texts.get(
+        "datasets.numberRange",
+        formats().amount(label.levels().lowest()),
+        formats().amount(label.levels().highest()),
+        formats().amount(label.median()));
   }
 
   /** The stored size; empty for uploads. */

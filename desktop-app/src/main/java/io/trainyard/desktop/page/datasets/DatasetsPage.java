@@ -1,43 +1,34 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
-import io.trainyard.desktop.control.DatasetSamplesView;
-import io.trainyard.desktop.control.EmptyStatePanel;
-import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.stage.DirectoryChooser;
-import javafx.stage.FileChooser;
 import javafx.util.Duration;
 import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/** Lists datasets, uploads new ones and shows samples, classes and storage of the selected one. */
+/** Lists datasets and uploads, shows what the selected one contains, and offers to train on it. */
 public final class DatasetsPage implements Page {
   /** Between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
@@ -52,20 +43,16 @@ public final class DatasetsPage implements Page {
   private final UploadPreviewView preview;
   private final ReadOnlyStringWrapper title;
   private final Label count = LabelFactory.muted("");
-  private final Button add;
-  private final Button addFolder;
+  private final List<Node> actions;
   private final HBox node = new HBox(16);
-  private final VBox right = new VBox(16);
+  private final VBox cards = new VBox(16);
+  private final ScrollPane scroll = new ScrollPane(cards);
   private final UploadOptionsPane uploadOptions;
-  private final DatasetSamplesView samples = new DatasetSamplesView();
-  private final ClassBalanceBars balance;
-
+  private final ItemsCards items;
   private final DatasetDetailsCard details;
-  private final TitledCard balanceCard;
-
-  private final HBox middle;
-  private final Timeline refreshTimer =
-      new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
+  private final DropInvitation invitation;
+  private final TrainBar trainBar;
+  private final Timeline refreshTimer = new Timeline();
 
   public DatasetsPage(PageContext context) {
     this(context, DatasetApi.of(context.connection()));
@@ -81,50 +68,54 @@ public final class DatasetsPage implements Page {
     this.preview = new UploadPreviewView(previewViewModel, datasetTexts, this::discard);
     this.title = new ReadOnlyStringWrapper(texts.get("datasets.title"));
     this.uploadOptions = new UploadOptionsPane(texts, this::upload);
-    this.balance = new ClassBalanceBars(texts);
-
-    this.details = new DatasetDetailsCard(viewModel, datasetTexts, context.navigation());
-    this.add = Buttons.primary(Material2AL.ADD, texts.get("datasets.add"), this::pickFile);
-    this.addFolder =
-        Buttons.of(Material2OutlinedAL.FOLDER, texts.get("datasets.addFolder"), this::pickFolder);
-    this.balanceCard = new TitledCard(texts.get("datasets.balance"), balance.node());
-
-    this.middle = new HBox(16, balanceCard);
-    build();
+    this.items = new ItemsCards(texts);
+    this.details = new DatasetDetailsCard(viewModel, datasetTexts);
+    this.invitation = new DropInvitation(context);
+    this.trainBar = new TrainBar(context, previewViewModel);
+    DataChooser chooser = new DataChooser(context);
+    this.actions =
+        List.of(
+            Buttons.of(
+                Material2OutlinedAL.FOLDER,
+                texts.get("datasets.addFolder"),
+                () -> chooser.pickFolder(node)),
+            Buttons.of(Material2AL.ADD, texts.get("datasets.add"), () -> chooser.pickFiles(node)));
+    build(chooser);
     bind();
   }
 
-  private void build() {
-    HBox.setHgrow(balanceCard, Priority.ALWAYS);
-
-    balanceCard.setPrefWidth(360);
-
-    middle.setPrefHeight(290);
-    VBox.setVgrow(details.node(), Priority.ALWAYS);
-    // In a low window, the cards keep their height and the column scrolls.
-    ScrollPane column = new ScrollPane(right);
-    column.setFitToWidth(true);
-    column.setFitToHeight(true);
-    HBox.setHgrow(column, Priority.ALWAYS);
-    column.setPrefWidth(600);
-    column.setMinWidth(0);
-    right.setPadding(new Insets(0, SCROLL_BAR_GAP, 0, 0));
-    HBox.setMargin(column, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
-    DatasetListView lines =
+  private void build(DataChooser chooser) {
+    scroll.setFitToWidth(true);
+    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    cards.setPadding(new Insets(0, SCROLL_BAR_GAP, 0, 0));
+    VBox.setMargin(scroll, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
+    VBox.setVgrow(scroll, Priority.ALWAYS);
+    VBox right = new VBox(12, scroll, trainBar);
+    HBox.setHgrow(right, Priority.ALWAYS);
+    right.setPrefWidth(600);
+    right.setMinWidth(0);
+    DatasetListView list =
         new DatasetListView(
-            viewModel, datasetTexts, uploadOptions.node(), uploadOptions::offer, this::pickFile);
-    node.getChildren().addAll(lines.node(), column);
+            viewModel, datasetTexts, uploadOptions.node(), () -> chooser.pickFiles(node));
+    node.getChildren().addAll(list.node(), right);
     node.getStyleClass().add("page");
     node.getStylesheets().add(StyleSheets.sheet("page/datasets/datasets.css"));
-    DatasetListView.acceptDrops(node, uploadOptions::offer);
-    refreshTimer.setCycleCount(Timeline.INDEFINITE);
   }
 
   private void bind() {
-    viewModel.selected().addListener((o, before, now) -> showSelected());
+    refreshTimer.getKeyFrames().add(new KeyFrame(REFRESH_INTERVAL, event -> viewModel.refresh()));
+    refreshTimer.setCycleCount(Timeline.INDEFINITE);
+    viewModel
+        .selected()
+        .addListener(
+            (o, before, now) -> {
+              if (!before.map(DatasetEntry::key).equals(now.map(DatasetEntry::key))) {
+                scroll.setVvalue(0);
+              }
+              showSelected();
+            });
     viewModel.loaded().addListener((o, before, now) -> showSelected());
-    viewModel.samples().addListener((o, before, now) -> now.ifPresent(this::showSamples));
-
+    viewModel.samples().addListener((o, before, now) -> showSelected());
     viewModel
         .entries()
         .addListener(
@@ -136,133 +127,65 @@ public final class DatasetsPage implements Page {
   }
 
   private void showSelected() {
-    Optional<DatasetEntry> selected = viewModel.selected().get();
-    if (selected.isEmpty()) {
-      right.getChildren().setAll(emptyCard());
-      return;
+    DatasetEntry entry = viewModel.selected().get().orElse(null);
+    trainBar.show(entry);
+    List<Node> shown = entry == null ? List.of(invitation) : cardsOf(entry);
+    invitation.setVisible(viewModel.loaded().get() && viewModel.entries().get().isEmpty());
+    if (!cards.getChildren().equals(shown)) {
+      cards.getChildren().setAll(shown);
     }
-    DatasetEntry entry = selected.get();
+  }
+
+  private List<Node> cardsOf(DatasetEntry entry) {
     if (entry instanceof DatasetEntry.Staged staged) {
       previewViewModel.show(staged.upload());
-      right.getChildren().setAll(preview.node());
-      return;
+      return List.of(preview.node());
     }
-    TitledCard head = new TitledCard(entry.name(), samples.node());
-    head.setMinHeight(TitledCard.USE_PREF_SIZE);
-    head.note().setText(note(entry));
-
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
-      right.getChildren().setAll(head, middle, details.node());
-      showLabel(dataset);
-      showStored();
-    } else {
-      right.getChildren().setAll(details.node());
+      showItems(dataset);
+      return List.of(items, details.node());
     }
+    return List.of(details.node());
+  }
+
+  private void showItems(DatasetEntry.Stored dataset) {
+    items.setNote(texts.get("datasets.used", runsOn(dataset.view())));
+    boolean number = dataset.view().numberLabel() != null;
+    List<ClassCount> classes = number ? List.of() : datasetTexts.classBalance(dataset);
+    // A number counts as one class with the name of its column.
+    String label = number ? dataset.view().labels().get(0) : texts.get("datasets.label");
+    viewModel
+        .samples()
+        .get()
+        .ifPresentOrElse(
+            list -> items.show(list.columns(), list.samples(), label, classes), items::clear);
+  }
+
+  private long runsOn(DatasetView dataset) {
+    ClusterSnapshot snapshot = context.connection().snapshot().get();
+    return snapshot.runs().stream()
+        .filter(
+            run ->
+                run.datasetId() == null
+                    ? dataset.hasName(snapshot.datasets().of(run))
+                    : dataset.id().equals(run.datasetId()))
+        .count();
   }
 
   private void discard() {
-    viewModel
-        .selected()
-        .get()
-        .filter(DatasetEntry.Staged.class::isInstance)
-        .map(DatasetEntry.Staged.class::cast)
-        .ifPresent(viewModel::discard);
-  }
-
-  private void showLabel(DatasetEntry.Stored dataset) {
-    NumberLabel number = dataset.view().numberLabel();
-    balanceCard.setTitle(texts.get(number == null ? "datasets.balance" : "datasets.number"));
-    balanceCard.note().setText(number == null ? texts.get("datasets.balanceNote") : "");
-    if (number == null) {
-      balance.show(datasetTexts.classBalance(dataset));
-    } else {
-      balance.show(number);
+    if (viewModel.selected().get().orElse(null) instanceof DatasetEntry.Staged staged) {
+      viewModel.discard(staged);
     }
   }
 
-  private void showStored() {
-
-    if (viewModel.samples().get().isEmpty()) {
-      samples.clear();
-    }
-  }
-
-  private void showSamples(SampleList list) {
-    samples.show(list.columns(), list.samples());
-  }
-
-  private String note(DatasetEntry entry) {
-    if (entry instanceof DatasetEntry.Stored dataset) {
-      String id = dataset.view().id();
-      ClusterSnapshot snapshot = context.connection().snapshot().get();
-      long runs =
-          snapshot.runs().stream()
-              .filter(
-                  run ->
-                      run.datasetId() == null
-                          ? dataset.view().hasName(snapshot.datasets().of(run))
-                          : id.equals(run.datasetId()))
-              .count();
-      return texts.get("datasets.used", runs);
-    }
-    return datasetTexts.facts(entry);
-  }
-
-  private Node emptyCard() {
-    boolean none = viewModel.loaded().get() && viewModel.entries().get().isEmpty();
-    String key = none ? "none" : "look";
-    TitledCard card =
-        new TitledCard(
-            texts.get("datasets.title"),
-            new EmptyStatePanel(
-                Material2OutlinedAL.LAYERS,
-                texts.get("datasets." + key),
-                texts.get("datasets." + key + "Hint")));
-    VBox.setVgrow(card, Priority.ALWAYS);
-    return card;
+  /** Uploads files or folders with the import options, and shows what they contain. */
+  public void add(List<Path> files) {
+    uploadOptions.offer(files);
   }
 
   private void upload(List<Path> given) {
     viewModel.upload(given, uploadOptions::applyTo);
-  }
-
-  private void pickFile() {
-    FileChooser chooser = FileChoosers.file(texts.get("datasets.pick"));
-    chooser
-        .getExtensionFilters()
-        .addAll(
-            new FileChooser.ExtensionFilter(
-                texts.get("datasets.kinds"),
-                "*.csv",
-                "*.tsv",
-                "*.txt",
-                "*.data",
-                "*.gz",
-                "*.xlsx",
-                "*.ods",
-                "*.arff",
-                "*.jsonl",
-                "*.parquet",
-                "*.zip",
-                "*ubyte"),
-            new FileChooser.ExtensionFilter(texts.get("datasets.allFiles"), "*"));
-    List<File> files = chooser.showOpenMultipleDialog(node.getScene().getWindow());
-    if (files != null) {
-      uploadOptions.offer(files.stream().map(File::toPath).toList());
-    }
-  }
-
-  private void pickFolder() {
-    DirectoryChooser chooser = FileChoosers.folder(texts.get("datasets.pick"));
-    File folder = chooser.showDialog(node.getScene().getWindow());
-    if (folder != null) {
-      uploadOptions.offer(List.of(folder.toPath()));
-    }
-  }
-
-  private void refresh() {
-    viewModel.refresh();
   }
 
   @Override
@@ -282,7 +205,7 @@ public final class DatasetsPage implements Page {
 
   @Override
   public List<Node> actions() {
-    return List.of(addFolder, add);
+    return actions;
   }
 
   @Override
@@ -290,16 +213,15 @@ public final class DatasetsPage implements Page {
     return node;
   }
 
-  /** Starts with the name of an upload that is not saved yet. */
+  /** Starts with the question about an upload that is not saved yet. */
   @Override
   public void focus() {
-    boolean previews = right.getChildren().contains(preview.node());
-    KeyboardFocus.moveInto(previews ? preview.node() : node);
+    KeyboardFocus.moveInto(cards.getChildren().contains(preview.node()) ? preview.node() : node);
   }
 
   @Override
   public void onShown() {
-    refresh();
+    viewModel.refresh();
     refreshTimer.play();
   }
 

@@ -5,7 +5,6 @@ import io.trainyard.client.NewDataset;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
-import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
@@ -122,11 +121,10 @@ final class DatasetsViewModel {
   private void updateEntries() {
     List<DatasetEntry> all = new ArrayList<>(failed);
     all.addAll(uploading);
-    for (Storing storing : stored.storing()) {
-      if (uploading.stream().noneMatch(mine -> mine.name().equals(storing.name()))) {
-        all.add(new DatasetEntry.BeingStored(storing));
-      }
-    }
+    stored.storing().stream()
+        .filter(one -> !isListed(one.name()))
+        .map(DatasetEntry.BeingStored::new)
+        .forEach(all::add);
     stagedUploads.uploads().forEach(upload -> all.add(new DatasetEntry.Staged(upload)));
     stored.datasets().forEach(view -> all.add(new DatasetEntry.Stored(view)));
     entries.set(List.copyOf(all));
@@ -146,6 +144,13 @@ final class DatasetsViewModel {
               .findFirst()
               .orElse(null));
     }
+  }
+
+  /** The master also reports an upload as being stored while it reads or saves it. */
+  private boolean isListed(String name) {
+    return uploading.stream().anyMatch(mine -> mine.name().equals(name))
+        || stagedUploads.uploads().stream().anyMatch(upload -> upload.name().equals(name))
+        || stored.datasets().stream().anyMatch(dataset -> dataset.hasName(name));
   }
 
   /** Selects the dataset that was just saved, as soon as it is listed. */
@@ -172,7 +177,7 @@ final class DatasetsViewModel {
   private void loadSamples(DatasetEntry.Stored dataset) {
     tasks.start(
         BackgroundTask.unlisted(
-                texts.get("datasets.samples"), progress -> api.samples(dataset.view().id()))
+                texts.get("datasets.samples"), progress -> api.samples(dataset.view()))
             .onSuccess(
                 answer -> {
                   if (isSelected(dataset)) {
@@ -216,6 +221,7 @@ final class DatasetsViewModel {
     failed.removeIf(old -> old.name().equals(dataset.name()));
     uploading.add(0, entry);
     updateEntries();
+    select(entry);
     task.onEnd(() -> uploadEnded(entry));
   }
 
@@ -278,12 +284,11 @@ final class DatasetsViewModel {
     entry.task().cancel();
   }
 
-  /**
-   * Shows the dataset that an upload has become.
-   *
-   * @param datasetId the id of the dataset
-   */
-  void uploadSaved(String datasetId) {
+  /** Shows the dataset that an upload has become. */
+  void uploadSaved(String uploadId, String datasetId) {
+    stagedUploads =
+        new UploadList(
+            stagedUploads.uploads().stream().filter(one -> !one.id().equals(uploadId)).toList());
     savedId = datasetId;
     selected.set(Optional.empty());
     reload();

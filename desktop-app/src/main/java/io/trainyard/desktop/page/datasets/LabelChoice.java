@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Which column of an uploaded table is predicted, and whether as classes or as a number. */
 final class LabelChoice {
-  private static final double COLUMN_WIDTH = 170;
+  private static final double COLUMN_WIDTH = 220;
 
   private final UploadPreviewViewModel viewModel;
   private final ComboBox<String> column = new ComboBox<>();
@@ -34,7 +34,7 @@ final class LabelChoice {
     kind.getItems().setAll(LabelKind.values());
     kind.setConverter(converter(texts));
     kind.valueProperty().addListener((o, before, now) -> chosen());
-    node = LabelFactory.line(8, LabelFactory.strong(texts.get("datasets.predict")), column, kind);
+    node = LabelFactory.line(8, column, kind);
     node.managedProperty().bind(node.visibleProperty());
     // A refused choice gives way to what the preview has.
     viewModel.busy().addListener((o, before, now) -> show());

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.control.FileDrops;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class TestSetFileButton {
     this.node = Buttons.of("", this::pick);
     node.setMaxWidth(Double.MAX_VALUE);
     node.setMinWidth(0);
-    DatasetListView.acceptDrops(node, dropped -> choose(dropped.get(0)));
+    FileDrops.accept(node, dropped -> choose(dropped.get(0)));
     choose(null);
   }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -20,8 +21,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /**
- * Options for the next upload: name, class column, header row, image size, colours and test set.
- * Collapsed by default.
+ * Options for the next upload: name, class column, header row, recordings, image size, colours and
+ * test set. Collapsed by default.
  */
 final class UploadOptionsPane {
   private final Translations texts;
@@ -35,6 +36,8 @@ final class UploadOptionsPane {
   private final CheckBox noHeader = new CheckBox();
   private final TextField size = new TextField();
   private final CheckBox grey = new CheckBox();
+  private final CheckBox series = new CheckBox();
+  private final Map<String, TextField> seriesFields = new LinkedHashMap<>();
   private final VBox fields = new VBox(6);
   private final VBox node;
 
@@ -76,6 +79,8 @@ final class UploadOptionsPane {
             number,
             merge,
             noHeader,
+            series,
+            seriesOptions(),
             label("size", size),
             size,
             grey,
@@ -86,8 +91,29 @@ final class UploadOptionsPane {
     node = new VBox(expand, fields);
   }
 
+  private Node seriesOptions() {
+    series.setText(texts.get("datasets.reading.series"));
+    series.setId("as-series");
+    Stream.of(classes, number, merge, noHeader, series, grey)
+        .forEach(
+            box -> {
+              box.setWrapText(true);
+              box.setMinHeight(CheckBox.USE_PREF_SIZE);
+            });
+    VBox options = new VBox(6);
+    for (String key : List.of("idColumn", "timeColumn", "window", "stride")) {
+      TextField field = new TextField();
+      field.setId("series-" + key);
+      seriesFields.put(key, field);
+      options.getChildren().addAll(label(key, field), field);
+    }
+    options.visibleProperty().bind(series.selectedProperty());
+    options.managedProperty().bind(series.selectedProperty());
+    return options;
+  }
+
   private Label label(String key, TextField field) {
-    Label name = LabelFactory.of(texts.get("datasets.reading." + key), "field-label");
+    Label name = LabelFactory.wrapped(texts.get("datasets.reading." + key), "field-label");
     name.setLabelFor(field);
     field.setAccessibleText(name.getText());
     field.setPromptText(texts.get("datasets.reading." + key + "Prompt"));
@@ -123,6 +149,10 @@ final class UploadOptionsPane {
           classes.isSelected() ? "classes" : number.isSelected() ? "number" : "");
       putIfPresent(values, "label", label.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
+      if (series.isSelected()) {
+        values.put("as", "series");
+        seriesFields.forEach((key, field) -> putIfPresent(values, key, field.getText()));
+      }
     }
     if (dataset.content() instanceof Content.Table) {
 

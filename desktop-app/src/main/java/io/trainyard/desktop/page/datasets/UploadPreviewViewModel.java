@@ -3,19 +3,24 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -42,6 +47,7 @@ final class UploadPreviewViewModel {
   private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper(false);
   private final Deque<UploadOptions> earlier = new ArrayDeque<>();
   private UploadOptions options = UploadOptions.NONE;
+  private boolean nameTyped;
 
   UploadPreviewViewModel(
       DatasetApi api, TaskRunner tasks, Translations texts, DatasetsViewModel datasets) {
@@ -49,6 +55,7 @@ final class UploadPreviewViewModel {
     this.tasks = tasks;
     this.texts = texts;
     this.datasets = datasets;
+    name.addListener((o, before, now) -> nameTyped = true);
   }
 
   /** The controls that can have an error. */
@@ -96,6 +103,7 @@ final class UploadPreviewViewModel {
     boolean same = upload.get().filter(old -> old.id().equals(next.id())).isPresent();
     if (!same) {
       name.set(next.name());
+      nameTyped = false;
       error.set(Optional.empty());
       earlier.clear();
       undoable.set(false);
@@ -164,22 +172,49 @@ final class UploadPreviewViewModel {
 
   /** Saves the upload as a dataset with the typed name, without its faulty items. */
   void save() {
+    save(saved -> {});
+  }
+
+  /** The same; afterwards passes on the name of the dataset. */
+  void save(Consumer<String> next) {
     StagedUpload now = upload.get().orElse(null);
     if (now == null || busy.get()) {
       return;
     }
     error.set(Optional.empty());
     String wanted = name.get().strip();
+    boolean typed = nameTyped;
     start(
-        BackgroundTask.of(texts.get("datasets.publish", wanted), progress -> saveAs(now, wanted))
-            .onSuccess((String id) -> datasets.uploadSaved(id))
+        BackgroundTask.of(
+                texts.get("datasets.publish", wanted),
+                progress -> typed ? saveAs(now, wanted) : saveUnderFreeName(now, wanted))
+            .onSuccess(
+                (StoreAnswer saved) -> {
+                  next.accept(Objects.requireNonNullElse(saved.otherName(), saved.name()));
+                  datasets.uploadSaved(now.id(), saved.id());
+                })
             .onFailure(failure -> fail(now, controlOf(failure), "", failure)));
   }
 
-  private String saveAs(StagedUpload now, String wanted) {
+  /**
+   * The same file with another label is another dataset, and should not need another name typed.
+   */
+  private StoreAnswer saveUnderFreeName(StagedUpload now, String wanted) {
+    try {
+      return saveAs(now, wanted);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.NAME_TAKEN) {
+        throw e;
+      }
+      Stream<String> taken = api.list().datasets().stream().flatMap(one -> one.allNames().stream());
+      return saveAs(now, RunNames.ofClone(wanted, taken));
+    }
+  }
+
+  private StoreAnswer saveAs(StagedUpload now, String wanted) {
     // A save that failed may have renamed the upload already.
     api.change(now.id(), new UploadChange(wanted, null));
-    return api.publish(now.id(), now.preview().faults() > 0).id();
+    return api.publish(now.id(), now.preview().faults() > 0);
   }
 
   private static Control controlOf(Exception failure) {

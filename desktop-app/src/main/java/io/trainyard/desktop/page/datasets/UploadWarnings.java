@@ -15,7 +15,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The warnings of an upload that the user should decide on, each with the button that mends it. */
+/** The warnings of an upload: first those to decide on, each with the button that mends it. */
 final class UploadWarnings extends VBox {
   private final UploadPreviewViewModel viewModel;
   private final Translations texts;
@@ -28,8 +28,8 @@ final class UploadWarnings extends VBox {
     managedProperty().bind(visibleProperty());
   }
 
-  /** Whether a warning belongs here rather than among the notes. */
-  static boolean isImportant(String sentence, UploadPreview preview) {
+  /** The others only say how the files were read. */
+  private static boolean isImportant(String sentence, UploadPreview preview) {
     return preview.dataWarnings().stream().anyMatch(warning -> warning.sentence().equals(sentence))
         || WarningRemedy.of(sentence, preview).isPresent();
   }
@@ -41,6 +41,12 @@ final class UploadWarnings extends VBox {
                 .filter(one -> isImportant(one, preview))
                 .map(one -> line(one, preview))
                 .toList());
+    preview.warnings().stream()
+        .filter(one -> !isImportant(one, preview))
+        .forEach(
+            one ->
+                getChildren()
+                    .add(LabelFactory.wrapped(new ImportNoteTexts(texts).of(one), "caption")));
     setVisible(!getChildren().isEmpty());
   }
 

@@ -9,6 +9,7 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.datasets.DropInvitation;
 import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
@@ -49,6 +50,7 @@ public final class OverviewPage implements Page {
   private final VBox endedBody = new VBox();
   private final EndedRunsTable ended;
   private final ServicesCard services;
+  private final DropInvitation invitation;
   private final VBox left = new VBox(16);
   private final VBox page = new VBox();
   private final ScrollPane node;
@@ -64,6 +66,10 @@ public final class OverviewPage implements Page {
     this.waitingCard = new TitledCard(texts.get("overview.waiting"), waiting);
     this.ended = new EndedRunsTable(context);
     this.services = new ServicesCard(context);
+    this.invitation = new DropInvitation(context);
+    invitation.managedProperty().bind(invitation.visibleProperty());
+    active.node().visibleProperty().bind(invitation.visibleProperty().not());
+    active.node().managedProperty().bind(active.node().visibleProperty());
     this.node = build();
     redrawTimer.getKeyFrames().add(new KeyFrame(REDRAW_INTERVAL, event -> active.draw()));
     redrawTimer.setCycleCount(Timeline.INDEFINITE);
@@ -96,13 +102,14 @@ public final class OverviewPage implements Page {
       Pane below =
           narrow ? new VBox(16, left, services.node()) : new HBox(16, left, services.node());
       VBox.setVgrow(below, Priority.ALWAYS);
-      page.getChildren().setAll(active.node(), below);
+      page.getChildren().setAll(invitation, active.node(), below);
     }
   }
 
   private void refresh() {
     ClusterSnapshot snapshot = context.connection().snapshot().get();
     OverviewViewModel viewModel = OverviewViewModel.of(snapshot.runs(), snapshot.searches());
+    invitation.setVisible(snapshot.runs().isEmpty());
     active.show(viewModel.active());
     ClickableNode.updateKeepingFocus(waiting, () -> showWaiting(viewModel.waiting()));
     showEnded(viewModel.ended());

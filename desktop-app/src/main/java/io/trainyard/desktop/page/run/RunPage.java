@@ -1,31 +1,22 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
-import io.trainyard.desktop.control.Buttons;
-import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.ClipboardText;
-import io.trainyard.desktop.control.FileChoosers;
-import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
-import io.trainyard.desktop.page.result.ResultView;
 import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
-import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.awt.image.BufferedImage;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,46 +25,31 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
-import javafx.embed.swing.SwingFXUtils;
-import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.Node;
-import javafx.scene.SnapshotParameters;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.scene.paint.Color;
-import javafx.scene.transform.Transform;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
-import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** The page of one run: its result, key figures, live charts, log, configuration and actions. */
 public final class RunPage implements SelectedRunsPage {
   private static final Duration REFRESH_INTERVAL = Duration.millis(250);
 
-  /** Keeps exported charts sharp in print and on high-resolution screens. */
-  private static final double EXPORT_SCALE = 2;
-
-  private static final int RESULT = 0;
-  private static final int TRAINING = 1;
-
   private final PageContext context;
-  private final BiFunction<FileChooser, Window, @Nullable File> saveDialog;
+  private final RunFiles files;
   private final Translations texts;
   private final RunViewModel viewModel;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
@@ -86,9 +62,7 @@ public final class RunPage implements SelectedRunsPage {
   private final PreparationCard preparation;
   private final RunStatePill pill;
   private final ConfirmationBar confirmationBar;
-  private final ResultView result;
-  private final CardTabs views = new CardTabs();
-  private final HBox resultBar = LabelFactory.line(12, views, LabelFactory.spacer());
+  private final RunViews views;
   private final VBox failure = new VBox();
   private final VBox page = new VBox();
   private final Map<RunAction, Button> buttons = new EnumMap<>(RunAction.class);
@@ -107,7 +81,7 @@ public final class RunPage implements SelectedRunsPage {
    * @param saveDialog asks for the file to write; null if the user cancels
    */
   RunPage(PageContext context, BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
-    this.saveDialog = saveDialog;
+
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new RunViewModel(context);
@@ -119,7 +93,12 @@ public final class RunPage implements SelectedRunsPage {
     this.preparation = new PreparationCard(texts);
     this.pill = new RunStatePill(texts);
     this.confirmationBar = new ConfirmationBar(texts);
-    this.result = new ResultView(context);
+    this.files =
+        new RunFiles(
+            context, viewModel, chooser -> saveDialog.apply(chooser, page.getScene().getWindow()));
+    VBox training = new VBox(preparation, figures, failure, queued, charts);
+    training.getStyleClass().add("run-column");
+    this.views = new RunViews(context, training, details.card(), files);
     build();
     buildActions();
     bind();
@@ -128,41 +107,21 @@ public final class RunPage implements SelectedRunsPage {
   private void build() {
     charts.setPrefHeight(340);
     queued.setPrefHeight(340);
-    details.card().setPrefHeight(300);
+
     figures.managedProperty().bind(figures.visibleProperty());
-    for (Region part : List.of(charts, queued, details.card())) {
+    for (Region part : List.of(charts, queued)) {
       part.managedProperty().bind(part.visibleProperty());
       VBox.setVgrow(part, Priority.ALWAYS);
     }
     queued.setVisible(false);
     page.getStyleClass().add("run-page");
-    for (Region part : List.of(failure, resultBar)) {
-      part.managedProperty().bind(part.visibleProperty());
-      part.setVisible(false);
-    }
-    page.getChildren()
-        .addAll(confirmationBar, new RateUndoBar(texts, viewModel), resultBar, buildViews());
+    failure.managedProperty().bind(failure.visibleProperty());
+    failure.setVisible(false);
+    VBox.setVgrow(views, Priority.ALWAYS);
+    page.getChildren().addAll(confirmationBar, new RateUndoBar(texts, viewModel), views);
     page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
     page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
-  }
-
-  /** Both views keep their size, so that the charts can be exported while the result is shown. */
-  private Node buildViews() {
-    VBox training = new VBox(preparation, figures, failure, queued, charts, details.card());
-    training.getStyleClass().add("run-column");
-    result.visibleProperty().bind(training.visibleProperty().not());
-    views.add(texts.get("run.view.result"), () -> training.setVisible(false));
-    views
-        .add(texts.get("run.view.training"), () -> training.setVisible(true))
-        .setId("run-training");
-    views.select(TRAINING);
-    views.getStyleClass().add("view-tabs");
-    StackPane both = new StackPane(training, result);
-    both.setMinSize(0, 0);
-    both.setAlignment(Pos.TOP_LEFT);
-    VBox.setVgrow(both, Priority.ALWAYS);
-    return both;
   }
 
   private void buildActions() {
@@ -180,18 +139,12 @@ public final class RunPage implements SelectedRunsPage {
     ContextMenu menu =
         new ContextMenu(
             item("runs.command.clone", viewModel::cloneWithEdits),
-            item("run.export.csv", this::exportCsv),
-            item("run.export.png", this::exportPng),
+            item("run.export.csv", files::saveMetrics),
+            item("run.export.png", () -> files.saveCharts(charts)),
             item("run.reproduce", this::copyCommand));
     more.setOnAction(event -> menu.show(more, Side.BOTTOM, 0, 4));
     actions.addAll(buttons.values());
     actions.add(more);
-    Button report =
-        Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), this::saveReport);
-    report.setId("run-report");
-    report.getStyleClass().add("small");
-    report.setTooltip(new Tooltip(texts.get("run.report.hint")));
-    resultBar.getChildren().add(report);
     showActions(Set.of());
   }
 
@@ -226,24 +179,9 @@ public final class RunPage implements SelectedRunsPage {
     viewModel.flags().addListener((property, before, now) -> charts.flags(now));
   }
 
-  /** A run that has succeeded opens with its result; others have only their training. */
-  private void showResult(@Nullable RunView before, @Nullable RunView now) {
-    resultBar.setVisible(now != null && now.result() != null);
-    if (now == null || now.result() == null) {
-      views.select(TRAINING);
-    } else if (before == null || before.result() == null) {
-      result.show(now);
-      // Otherwise the focus of the hidden view would move on to a button that starts a run.
-      if (page.isFocusWithin()) {
-        views.getChildren().get(RESULT).requestFocus();
-      }
-      views.select(RESULT);
-    }
-  }
-
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     pill.show(now);
-    showResult(before, now);
+    views.show(before, now);
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions(now == null ? Set.of() : AllowedRunActions.of(now.state()));
     if (now == null) {
@@ -301,52 +239,6 @@ public final class RunPage implements SelectedRunsPage {
     }
   }
 
-  private void saveReport() {
-    RunView run = viewModel.run().get();
-    if (run != null) {
-      RunsClient runs = context.connection().client().runs();
-      export(
-          "html",
-          file ->
-              progress -> {
-                runs.downloadReport(run.runId(), file);
-                return file;
-              });
-    }
-  }
-
-  private void exportCsv() {
-    RunView run = viewModel.run().get();
-    if (run != null) {
-      RunsClient runs = context.connection().client().runs();
-      export("csv", file -> progress -> ChartExport.csv(runs, run.runId(), file));
-    }
-  }
-
-  private void exportPng() {
-    SnapshotParameters noGround = new SnapshotParameters();
-    noGround.setFill(Color.TRANSPARENT);
-    noGround.setTransform(Transform.scale(EXPORT_SCALE, EXPORT_SCALE));
-    BufferedImage picture = SwingFXUtils.fromFXImage(charts.snapshot(noGround, null), null);
-    export("png", file -> progress -> ChartExport.png(picture, file));
-  }
-
-  private void export(String ending, Function<Path, BlockingWork<Path>> work) {
-    FileChooser chooser = FileChoosers.file(texts.get("run.export"));
-    chooser.setInitialFileName(viewModel.title().get() + "." + ending);
-    chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(ending, "*." + ending));
-    File file = saveDialog.apply(chooser, page.getScene().getWindow());
-    if (file != null) {
-      context.run(
-          texts.get("run.export"),
-          work.apply(file.toPath()),
-          done ->
-              context
-                  .notifications()
-                  .show(Kind.SUCCESS, texts.get("run.export.done"), done.toString()));
-    }
-  }
-
   @Override
   public void showRuns(List<String> runIds) {
     if (!runIds.isEmpty()) {
@@ -397,6 +289,7 @@ public final class RunPage implements SelectedRunsPage {
     refreshTimer.stop();
     chartPreferences.save();
     charts.close();
+    views.close();
     viewModel.close();
   }
 }

@@ -100,7 +100,7 @@ final class AdditionalSettings {
       return false;
     }
     return switch (one.group()) {
-      case AUGMENTATION -> !known.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
+      case AUGMENTATION -> known.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION);
       case STOPPING -> known.validationItems() > 0;
       case BASIC, NETWORK, LEARNING -> true;
     };

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.client.DatasetsClient;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
@@ -10,8 +9,8 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.ItemShapeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.TableInputTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
 import org.controlsfx.control.PrefixSelectionComboBox;
 
 /**
@@ -29,6 +28,8 @@ import org.controlsfx.control.PrefixSelectionComboBox;
  * form.
  */
 final class DatasetChoice {
+  private static final double BOX_WIDTH = 220;
+
   private final PageContext context;
   private final Translations texts;
   private final NewTrainingViewModel form;
@@ -36,7 +37,7 @@ final class DatasetChoice {
   private final ComboBox<String> box = new PrefixSelectionComboBox<>();
   private final Label facts = LabelFactory.wrapped("", "caption");
   private final Label choice = LabelFactory.wrapped("", "muted");
-  private final VBox node = new VBox(6, box, facts, choice);
+  private final HBox node;
   private List<DatasetView> stored = List.of();
   private boolean loaded;
   private boolean awaitsDefaults;
@@ -51,7 +52,11 @@ final class DatasetChoice {
     this.texts = context.texts();
     this.form = form;
     this.onChange = onChange;
-    box.setMaxWidth(Double.MAX_VALUE);
+    Label title = LabelFactory.of(texts.get("training.dataset"), "card-title");
+    title.setMinWidth(Label.USE_PREF_SIZE);
+    node = LabelFactory.line(12, title, box, facts);
+    box.setMinWidth(BOX_WIDTH);
+    box.setMaxWidth(BOX_WIDTH);
     box.setId("dataset");
     choice.setId("choice");
     choice.managedProperty().bind(choice.textProperty().isNotEmpty());
@@ -63,6 +68,11 @@ final class DatasetChoice {
 
   Node node() {
     return node;
+  }
+
+  /** Why the master recommends the selected model. */
+  Node reason() {
+    return choice;
   }
 
   void focus() {
@@ -161,13 +171,6 @@ final class DatasetChoice {
             });
   }
 
-  /** Whether the chosen dataset is a table. */
-  private boolean isTable() {
-    return chosen()
-        .filter(dataset -> dataset.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION))
-        .isPresent();
-  }
-
   /** Whether it is MNIST, the only dataset whose figures the model types know. */
   boolean isMnist() {
     return chosen()
@@ -185,12 +188,7 @@ final class DatasetChoice {
 
   private String factsOf(DatasetView dataset) {
     String shape =
-        isTable()
-            ? TableInputTexts.of(texts, dataset.itemShape().get(0), dataset.textColumns().size())
-            : dataset.itemShape().stream()
-                .limit(2)
-                .map(String::valueOf)
-                .collect(Collectors.joining(" × "));
+        ItemShapeTexts.of(texts, dataset.kind(), dataset.itemShape(), dataset.textColumns().size());
     return texts.get(
         dataset.synthetic()
             ? "training.syntheticFacts"

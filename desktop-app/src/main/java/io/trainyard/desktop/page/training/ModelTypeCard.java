@@ -9,8 +9,10 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,7 @@ final class ModelTypeCard extends VBox {
   private final Label recommended;
   private final Label text = LabelFactory.wrapped("", "muted");
   private final Label size = LabelFactory.wrapped("", "caption");
+  private final Label time = LabelFactory.caption("");
   private List<List<Integer>> network = List.of();
   private String purpose = "";
 
@@ -54,7 +57,7 @@ final class ModelTypeCard extends VBox {
     recommended.managedProperty().bind(recommended.visibleProperty());
     FlowPane heading = new FlowPane(8, 0, name, kind);
     heading.setRowValignment(VPos.BASELINE);
-    getChildren().addAll(diagram, heading, text, size, recommended);
+    getChildren().addAll(diagram, heading, text, size, new FlowPane(8, 0, recommended, time));
     HBox.setHgrow(this, Priority.ALWAYS);
     setPrefWidth(320);
     setMinWidth(0);
@@ -107,6 +110,10 @@ final class ModelTypeCard extends VBox {
         type.help(language)
             + (measured ? " " + texts.get("training.accuracy", type.mnistAccuracy(), epochs) : "");
     size.setText(measured ? texts.get("training.size", type.mnistParameters()) : layers);
+  }
+
+  void showTime(Optional<Duration> expected) {
+    time.setText(expected.map(known -> ExpectedTimeTexts.of(texts, known)).orElse(""));
   }
 
   void setRecommended(boolean best) {

@@ -14,11 +14,12 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.datasets.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,7 +47,6 @@ import org.kordamp.ikonli.material2.Material2MZ;
 /** Selects model, dataset and hyperparameters for a new training and starts it. */
 public final class NewTrainingPage implements Page {
   private static final double SIDE_WIDTH = 300;
-  private static final Duration SHORT = Duration.ofSeconds(5);
 
   private final PageContext context;
   private final Translations texts;
@@ -108,13 +108,23 @@ public final class NewTrainingPage implements Page {
     FollowingColumn side = new FollowingColumn(startColumn());
     HBox below = new HBox(16, settings(), side);
     VBox.setVgrow(below, Priority.ALWAYS);
-    VBox page = new VBox(models, below);
+    VBox page = new VBox(datasetCard(), models, below);
     page.getStyleClass().add("page");
     ScrollPane scroll = new ScrollPane(page);
     scroll.setFitToWidth(true);
     scroll.setFitToHeight(true);
     side.follow(scroll, page, below);
     return scroll;
+  }
+
+  private Node datasetCard() {
+    Button add =
+        Buttons.of(texts.get("training.addData"), () -> new DataChooser(context).pickFiles(start));
+    HBox.setHgrow(dataset.node(), Priority.ALWAYS);
+    HBox card = new HBox(12, dataset.node(), add);
+    card.getStyleClass().add("card");
+    card.setMinHeight(Region.USE_PREF_SIZE);
+    return card;
   }
 
   private Node settings() {
@@ -129,11 +139,8 @@ public final class NewTrainingPage implements Page {
     grid.addRow(0, epochs, batch, rate, seed);
     grid.add(name, 0, 1, 2, 1);
     grid.add(tags, 2, 1, 2, 1);
-    TitledCard titledCard = new TitledCard(texts.get("training.dataset"), dataset.node());
-    VBox numbers =
-        new VBox(12, LabelFactory.of(texts.get("training.settings"), "card-title"), grid, more);
-    numbers.setStyle("-fx-padding: 10 0 0 0;");
-    titledCard.getChildren().add(numbers);
+    TitledCard titledCard =
+        new TitledCard(texts.get("training.settings"), dataset.reason(), grid, more);
     HBox.setHgrow(titledCard, Priority.ALWAYS);
     return titledCard;
   }
@@ -197,6 +204,7 @@ public final class NewTrainingPage implements Page {
     card.setVisible(form.offers(model));
     card.setSelected(model.equals(form.model().get()));
     card.setRecommended(form.isRecommended(model));
+    card.showTime(form.options().timeOf(model));
     card.showNetwork(form.additional(), dataset.isMnist());
     card.setUnsuitable(form.unsuitableReason(model));
   }
@@ -205,7 +213,10 @@ public final class NewTrainingPage implements Page {
     hint(
         epochs,
         form.epochsError(),
-        forecast.estimatedTime().map(this::timeHint).orElse(texts.get("training.hint.epochs")));
+        forecast
+            .estimatedTime()
+            .map(time -> ExpectedTimeTexts.of(texts, time))
+            .orElse(texts.get("training.hint.epochs")));
     hint(
         batch,
         form.batchError(),
@@ -217,12 +228,6 @@ public final class NewTrainingPage implements Page {
     hint(name, form.nameError(), texts.get("training.hint.name"));
     name.setPrompt(suggestedName(form.model().get(), List.of()));
     hint(tags, form.tagsError(), texts.get("training.hint.tags"));
-  }
-
-  private String timeHint(Duration time) {
-    return time.compareTo(SHORT) < 0
-        ? texts.get("training.hint.short")
-        : texts.get("training.hint.time", texts.formats().duration(time));
   }
 
   private String suggestedName(ModelOption model, Collection<TaskRequest> unsent) {
@@ -271,9 +276,10 @@ public final class NewTrainingPage implements Page {
 
   private void start() {
     ModelOption model = form.model().get();
-    boolean open = form.leavesModelOpen();
+    boolean open = form.requests().leavesModelOpen();
     String suggested = suggestedName(model, List.of());
-    TaskRequest request = open ? form.openRequest(suggested) : form.request(suggested);
+    TaskRequest request =
+        open ? form.requests().openRequest(suggested) : form.requests().request(suggested);
     RunView parent = form.parent().orElse(null);
     send(
         BackgroundTask.of(
@@ -296,7 +302,9 @@ public final class NewTrainingPage implements Page {
         .forEach(
             model ->
                 requests.put(
-                    model, form.raceRequest(model, suggestedName(model, requests.values()), tag)));
+                    model,
+                    form.requests()
+                        .raceRequest(model, suggestedName(model, requests.values()), tag)));
     send(
         BackgroundTask.of(texts.get("training.starting"), progress -> starter.submitAll(requests))
             .onSuccess(

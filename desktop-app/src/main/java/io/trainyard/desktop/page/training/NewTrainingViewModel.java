@@ -14,16 +14,13 @@ import io.trainyard.desktop.control.ModelOptions;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.text.HyperparameterTexts;
-import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -37,21 +34,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewTrainingViewModel {
   private final Translations texts;
-  private final DoubleFunction<String> rateFormat;
+  private final BasicSettings basic;
   private final AdditionalSettings additional;
   private final ObjectProperty<ModelOption> model =
       new SimpleObjectProperty<>(ModelOptions.UNKNOWN.best());
   private final StringProperty dataset = new SimpleStringProperty(TaskRequest.DEFAULT_DATASET);
-  private final StringProperty epochs = new SimpleStringProperty("");
-  private final StringProperty batchSize = new SimpleStringProperty("");
-  private final StringProperty learningRate = new SimpleStringProperty("");
-  private final StringProperty seed = new SimpleStringProperty("");
   private final StringProperty name = new SimpleStringProperty("");
   private final StringProperty tags = new SimpleStringProperty("");
   private ModelOptions options = ModelOptions.UNKNOWN;
-  private @Nullable Hyperparameters filledIn;
+
   private boolean modelChosen;
-  private boolean choiceIsOld;
+
   private long items;
   private @Nullable RunView parent;
 
@@ -62,19 +55,25 @@ final class NewTrainingViewModel {
    */
   NewTrainingViewModel(Translations texts) {
     this.texts = texts;
-    this.rateFormat = texts.formats()::shortest;
+    this.basic = new BasicSettings(texts.formats());
     this.additional =
         new AdditionalSettings(new HyperparameterTexts(texts), this::additionalDefaults);
-    fillIn(options.defaultsOf(model.get()));
+    basic.reset(options.defaultsOf(model.get()));
     dataset.addListener((o, before, now) -> datasetChanged());
     model.addListener((o, before, now) -> updateUneditedFields());
   }
 
-  /** A model that was chosen for an earlier training does not outlast its dataset. */
+  /** What suits one dataset rarely suits another. Only a clone takes its settings along. */
   private void datasetChanged() {
-    if (choiceIsOld) {
+    if (parent == null) {
       modelChosen = false;
+      resetSettings();
     }
+  }
+
+  private void resetSettings() {
+    basic.reset(options.defaultsOf(model.get()));
+    additional.fill(Map.of(), model.get());
   }
 
   /**
@@ -107,7 +106,6 @@ final class NewTrainingViewModel {
   void choose(ModelOption option) {
     if (canLearn(option)) {
       modelChosen = true;
-      choiceIsOld = false;
       model.set(option);
     }
   }
@@ -180,34 +178,7 @@ final class NewTrainingViewModel {
   }
 
   private void updateUneditedFields() {
-    Hyperparameters old = filledIn;
-    if (old == null) {
-      return; // The settings are those of a run to clone.
-    }
-    Hyperparameters fresh = options.defaultsOf(model.get());
-    update(epochs, Integer.toString(old.epochs()), Integer.toString(fresh.epochs()));
-    update(batchSize, Integer.toString(old.batchSize()), Integer.toString(fresh.batchSize()));
-    update(
-        learningRate, rateFormat.apply(old.learningRate()), rateFormat.apply(fresh.learningRate()));
-    filledIn = fresh;
-  }
-
-  private static void update(StringProperty field, String old, String fresh) {
-    if (field.get().equals(old)) {
-      field.set(fresh);
-    }
-  }
-
-  private void fillIn(Hyperparameters settings) {
-    fill(settings);
-    filledIn = settings;
-  }
-
-  private void fill(Hyperparameters settings) {
-    epochs.set(Integer.toString(settings.epochs()));
-    batchSize.set(Integer.toString(settings.batchSize()));
-    learningRate.set(rateFormat.apply(settings.learningRate()));
-    seed.set(Long.toString(settings.seed()));
+    basic.follow(options.defaultsOf(model.get()));
   }
 
   /**
@@ -216,13 +187,13 @@ final class NewTrainingViewModel {
    * @param datasetName the name by which the form lists the run's dataset
    */
   void fillFrom(RunView run, String datasetName) {
-    filledIn = null;
+
     parent = run;
     modelChosen = true;
-    choiceIsOld = false;
+
     model.set(ModelOption.of(run.model(), run.hyperparameters()));
     dataset.set(datasetName);
-    fill(run.hyperparameters());
+    basic.fix(run.hyperparameters());
     additional.setEncoders(encoders());
     additional.fill(run.hyperparameters().additional(), model.get());
     name.set("");
@@ -236,11 +207,10 @@ final class NewTrainingViewModel {
 
   /** The next training is not a clone and starts with the defaults. */
   void forgetParent() {
-    choiceIsOld = true;
+
     if (parent != null) {
       parent = null;
-      fillIn(options.defaultsOf(model.get()));
-      additional.fill(Map.of(), model.get());
+      resetSettings();
       useDefaults(options, items);
     }
   }
@@ -254,19 +224,19 @@ final class NewTrainingViewModel {
   }
 
   StringProperty epochs() {
-    return epochs;
+    return basic.epochs;
   }
 
   StringProperty batchSize() {
-    return batchSize;
+    return basic.batchSize;
   }
 
   StringProperty learningRate() {
-    return learningRate;
+    return basic.learningRate;
   }
 
   StringProperty seed() {
-    return seed;
+    return basic.seed;
   }
 
   AdditionalSettings additional() {
@@ -282,19 +252,19 @@ final class NewTrainingViewModel {
   }
 
   Optional<Fault> epochsError() {
-    return SettingCheck.epochs(epochs.get(), 0);
+    return SettingCheck.epochs(basic.epochs.get(), 0);
   }
 
   Optional<Fault> batchError() {
-    return SettingCheck.batchSize(batchSize.get(), items);
+    return SettingCheck.batchSize(basic.batchSize.get(), items);
   }
 
   Optional<Fault> seedError() {
-    return SettingCheck.seed(seed.get());
+    return SettingCheck.seed(basic.seed.get());
   }
 
   Optional<Fault> rateError() {
-    return SettingCheck.learningRate(learningRate.get());
+    return SettingCheck.learningRate(basic.learningRate.get());
   }
 
   Optional<Fault> nameError() {
@@ -344,75 +314,7 @@ final class NewTrainingViewModel {
         .findFirst();
   }
 
-  /**
-   * The request to submit. Call it only while {@link #firstError} is empty.
-   *
-   * @param suggestedName the name of the run unless the user has typed one
-   */
-  TaskRequest request(String suggestedName) {
-    String typed = name.get().strip();
-    return new TaskRequest(
-        dataset.get().strip(),
-        (int) parseWhole(epochs.get()),
-        (int) parseWhole(batchSize.get()),
-        LocalFormats.parse(learningRate.get()),
-        parseWhole(seed.get()),
-        null,
-        typed.isEmpty() ? suggestedName : typed,
-        tagList(),
-        null,
-        additional.request(model.get()));
-  }
-
-  /** Whether the master is to choose the encoder, so that the run records why it was chosen. */
-  boolean leavesModelOpen() {
-    return (model.get().pretrained() || usesTabularRecipe()) && choice().isPresent();
-  }
-
-  /**
-   * Like {@link #request}, but only with what the user has changed: without weights, the master
-   * chooses another model, which the defaults of this one would not suit.
-   */
-  TaskRequest openRequest(String suggestedName) {
-    TaskRequest all = request(suggestedName);
-    Hyperparameters usual = options.defaultsOf(model.get());
-    return new TaskRequest(
-        all.dataset(),
-        CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
-        CloneRequestBuilder.ifChanged(usual.batchSize(), all.batchSize()),
-        CloneRequestBuilder.ifChanged(usual.learningRate(), all.learningRate()),
-        all.seed(),
-        null,
-        all.name(),
-        all.tags(),
-        null,
-        additional.changed(model.get()));
-  }
-
-  /**
-   * A request for another model: same input, but its default learning rate, and the units and
-   * filters that its card shows. Epochs and batches are not shared across the use of an encoder.
-   */
-  TaskRequest raceRequest(ModelOption other, String suggestedName, String raceTag) {
-    List<String> allTags = new ArrayList<>(tagList());
-    allTags.add(raceTag);
-    boolean selected = other.equals(model.get());
-    boolean alike = other.pretrained() == model.get().pretrained();
-    Hyperparameters usual = options.defaultsOf(other);
-    return new TaskRequest(
-        dataset.get().strip(),
-        alike ? (int) parseWhole(epochs.get()) : usual.epochs(),
-        alike ? (int) parseWhole(batchSize.get()) : usual.batchSize(),
-        selected ? LocalFormats.parse(learningRate.get()) : usual.learningRate(),
-        parseWhole(seed.get()),
-        null,
-        suggestedName,
-        allTags,
-        null,
-        additional.request(other));
-  }
-
-  private List<String> tagList() {
+  List<String> tagList() {
     return Arrays.stream(tags.get().split(",", -1))
         .map(String::strip)
         .filter(tag -> !tag.isEmpty())
@@ -426,11 +328,15 @@ final class NewTrainingViewModel {
     if (items <= 0 || batchError().isPresent() || folds() > 1) {
       return Optional.empty();
     }
-    long batch = parseWhole(batchSize.get());
+    long batch = BasicSettings.whole(basic.batchSize);
     return Optional.of((items + batch - 1) / batch);
   }
 
-  private static long parseWhole(String text) {
-    return Long.parseLong(text.strip());
+  ModelOptions options() {
+    return options;
+  }
+
+  TrainingRequests requests() {
+    return new TrainingRequests(this);
   }
 }

@@ -33,7 +33,9 @@ record TrainingForecast(
   List<String> steps() {
     List<String> steps = new ArrayList<>();
     steps.add(queueStep());
-    steps.add(dataStep());
+    if (dataset == null) {
+      steps.add(texts.get("training.will.store"));
+    }
     encoder().ifPresent(one -> steps.add(texts.get("training.will.encode", one.key())));
     if (form.folds() > 1) {
       steps.add(texts.get("training.will.folds", form.folds()));
@@ -75,12 +77,6 @@ record TrainingForecast(
     return texts.get("training.will.wait", view.queued());
   }
 
-  private String dataStep() {
-    return dataset == null
-        ? texts.get("training.will.store")
-        : texts.get("training.will.data", dataset.chunks());
-  }
-
   private long items() {
     if (dataset == null) {
       return 0;
@@ -91,15 +87,21 @@ record TrainingForecast(
         : dataset.trainingItems();
   }
 
-  /** Estimate from the speed of the last run with this model type; empty without one. */
+  /** From the speed of the last such run on this dataset, or else from the master's estimate. */
   Optional<Duration> estimatedTime() {
     if (items() == 0 || form.epochsError().isPresent()) {
       return Optional.empty();
     }
     long epochs = Long.parseLong(form.epochs().get().strip());
     return speed(run -> dataset != null && dataset.id().equals(run.datasetId()))
-        .or(() -> speed(run -> true))
-        .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)));
+        .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)))
+        .or(() -> form.options().timeOf(form.model().get()).map(usual -> scaled(usual, epochs)));
+  }
+
+  /** With an encoder, nearly all the time goes into encoding, which happens once. */
+  private Duration scaled(Duration usual, long epochs) {
+    int usualEpochs = form.options().defaultsOf(form.model().get()).epochs();
+    return encoder().isPresent() ? usual : usual.multipliedBy(epochs).dividedBy(usualEpochs);
   }
 
   /** The speed of the newest run with this model type and encoder that fits the condition. */

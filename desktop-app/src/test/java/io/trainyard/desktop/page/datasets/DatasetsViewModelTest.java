@@ -8,6 +8,7 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
@@ -92,7 +93,7 @@ class DatasetsViewModelTest {
     }
 
     @Override
-    public SampleList samples(String dataset) {
+    public SampleList samples(DatasetView dataset) {
       asked.add("samples");
       return golden(Route.DATASET_SAMPLES, SampleList.class);
     }
@@ -213,7 +214,7 @@ class DatasetsViewModelTest {
     assertThat(keys()).containsExactly("Staged iris");
 
     calls.staged.clear();
-    inWindow(() -> viewModel.uploadSaved("none"));
+    inWindow(() -> viewModel.uploadSaved("gone", "none"));
     await().until(() -> keys().contains("Stored mnist"));
     assertThat(keys()).doesNotContain("Staged iris");
     assertThat(failures).isEmpty();
@@ -231,7 +232,7 @@ class DatasetsViewModelTest {
     await().until(() -> calls.asked.contains("uploads"));
 
     calls.staged.clear();
-    inWindow(() -> viewModel.uploadSaved("none"));
+    inWindow(() -> viewModel.uploadSaved("gone", "none"));
     await().until(() -> viewModel.selected().get().isEmpty());
     slow.countDown();
 

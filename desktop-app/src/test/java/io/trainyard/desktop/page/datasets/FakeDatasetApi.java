@@ -7,13 +7,16 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +30,8 @@ final class FakeDatasetApi implements DatasetApi {
 
   final List<String> requests = new ArrayList<>();
   @Nullable TrainyardException refusal;
+  String takenName = "";
+  List<Storing> storing = List.of();
   StagedUpload staged = upload("titanic", UploadOptions.NONE);
 
   /** The upload as it is read with these options. */
@@ -94,7 +99,7 @@ final class FakeDatasetApi implements DatasetApi {
 
   @Override
   public DatasetList list() {
-    return new DatasetList(List.of(), List.of());
+    return new DatasetList(List.of(), storing);
   }
 
   @Override
@@ -103,7 +108,7 @@ final class FakeDatasetApi implements DatasetApi {
   }
 
   @Override
-  public SampleList samples(String dataset) {
+  public SampleList samples(DatasetView dataset) {
     throw new UnsupportedOperationException();
   }
 
@@ -134,6 +139,9 @@ final class FakeDatasetApi implements DatasetApi {
   public StoreAnswer publish(String upload, boolean leaveOutFaults) {
     requests.add("publish " + upload + " " + leaveOutFaults);
     check();
+    if (staged.name().equals(takenName)) {
+      throw new TrainyardException(ErrorCode.NAME_TAKEN, "taken");
+    }
     return new StoreAnswer(
         "stored", "ab".repeat(32), staged.name(), "upload", false, 891, 3, 1, 1, 1, 0.1);
   }

@@ -18,6 +18,7 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,7 +168,19 @@ class UploadPreviewViewModelTest {
   }
 
   @Test
+  void aTakenNameThatTheUserHasNotTypedGetsANumber() {
+    api.takenName = "titanic";
+    List<String> saved = new ArrayList<>();
+
+    viewModel.save(saved::add);
+    tasks.doAll();
+
+    assertThat(saved).containsExactly("titanic-2");
+  }
+
+  @Test
   void aTakenNameCanBeChangedInThePreview() {
+    viewModel.name().set("titanic ");
     api.refusal =
         new TrainyardException(ErrorCode.NAME_TAKEN, "titanic is taken.")
             .withReason(ReasonCode.NAME_TAKEN, "titanic");

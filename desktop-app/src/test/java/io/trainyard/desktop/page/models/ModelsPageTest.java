@@ -397,6 +397,11 @@ class ModelsPageTest {
   /** Services that this page uses only after a click. */
   private static final class Unused implements LiveFeeds, UserNotifications, Navigation {
     @Override
+    public void addData(List<Path> files) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Feed follow(String runId, FeedListener listener) {
       throw new UnsupportedOperationException();
     }

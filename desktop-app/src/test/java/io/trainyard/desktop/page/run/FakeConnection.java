@@ -28,6 +28,10 @@ public final class FakeConnection implements ClusterConnection {
     this.client = client;
   }
 
+  public void setState(ConnectionState state) {
+    connectionState.set(state);
+  }
+
   public void setRuns(RunView... runs) {
     setSnapshot(new ClusterSnapshot(null, null, List.of(runs), DatasetNames.NONE, Instant.now()));
   }

@@ -17,6 +17,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.shell.UserNotifications.Notification;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.task.UiThread;
 import io.trainyard.desktop.text.Language;
@@ -279,6 +280,11 @@ class RunPageTest {
 
   /** Records opened pages and notifications. */
   private final class Window implements Navigation, UserNotifications {
+    @Override
+    public void addData(List<Path> files) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public void open(PageName name) {
       opened.add(name.name());

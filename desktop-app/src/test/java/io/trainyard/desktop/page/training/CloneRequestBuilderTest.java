@@ -37,7 +37,7 @@ class CloneRequestBuilderTest {
 
   private CloneRequest changes() {
     return CloneRequestBuilder.of(
-        parent, parent.dataset(), form.model().get().type(), form.request("x"));
+        parent, parent.dataset(), form.model().get().type(), form.requests().request("x"));
   }
 
   @Test
@@ -69,7 +69,7 @@ class CloneRequestBuilderTest {
     form.additional().typed(HyperparameterCatalog.SHIFT, ModelOption.of(ModelType.CNN)).set("");
 
     CloneRequest changes =
-        CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.request("x"));
+        CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.requests().request("x"));
 
     assertThat(changes.additional()).isEqualTo(Map.of("shift", 0.0));
   }
@@ -80,7 +80,8 @@ class CloneRequestBuilderTest {
     form.fillFrom(small, "mnist");
     form.model().set(ModelOption.of(ModelType.MLP));
 
-    CloneRequest changes = CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.request("x"));
+    CloneRequest changes =
+        CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.requests().request("x"));
 
     assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256)));
   }
@@ -109,7 +110,9 @@ class CloneRequestBuilderTest {
     form.fillFrom(plain, "own");
     form.useDefaults(SampleOptions.photos(), 120);
 
-    assertThat(CloneRequestBuilder.of(plain, "own", ModelType.CNN, form.request("x")).additional())
+    assertThat(
+            CloneRequestBuilder.of(plain, "own", ModelType.CNN, form.requests().request("x"))
+                .additional())
         .isEmpty();
   }
 
@@ -125,11 +128,15 @@ class CloneRequestBuilderTest {
     form.fillFrom(fast, "own");
     form.useDefaults(ModelOptions.UNKNOWN, 0);
     form.useDefaults(SampleOptions.photos(), 120);
-    assertThat(CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.request("x")).additional())
+    assertThat(
+            CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
+                .additional())
         .isEmpty();
 
     form.choose(ModelOption.of(ModelType.MLP));
-    assertThat(CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.request("x")).additional())
+    assertThat(
+            CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
+                .additional())
         .isEqualTo(Map.of("encoder", "none"));
   }
 }

@@ -26,7 +26,7 @@ class NewTrainingViewModelTest {
   @Test
   void startsWithValidDefaults() {
     assertThat(form.firstError()).isEmpty();
-    assertThat(form.request("x").toSpec(ModelType.CNN).hyperparameters())
+    assertThat(form.requests().request("x").toSpec(ModelType.CNN).hyperparameters())
         .isEqualTo(Hyperparameters.defaultsOf(ModelType.CNN));
   }
 
@@ -54,14 +54,14 @@ class NewTrainingViewModelTest {
 
     assertThat(form.rateError().orElseThrow().key()).isEqualTo("training.fault.diverges");
     assertThat(form.firstError()).isEmpty();
-    assertThat(form.request("x").learningRate()).isEqualTo(1.5);
+    assertThat(form.requests().request("x").learningRate()).isEqualTo(1.5);
   }
 
   @Test
   void splitsTagsAtCommas() {
     form.tags().set(" baseline, , first ,baseline");
 
-    assertThat(form.request("x").tags()).containsExactly("baseline", "first");
+    assertThat(form.requests().request("x").tags()).containsExactly("baseline", "first");
   }
 
   @Test
@@ -70,7 +70,7 @@ class NewTrainingViewModelTest {
 
     form.fillFrom(run, run.dataset());
 
-    TaskRequest request = form.request("x");
+    TaskRequest request = form.requests().request("x");
     assertThat(request.name()).isEqualTo("x");
     assertThat(request.toSpec(run.model()).hyperparameters()).isEqualTo(run.hyperparameters());
   }
@@ -79,7 +79,7 @@ class NewTrainingViewModelTest {
   void usesTheDefaultLearningRateOfEachModelInARace() {
     form.seed().set("7");
 
-    TaskRequest other = form.raceRequest(ModelOption.of(ModelType.LSTM), "x", "race-1");
+    TaskRequest other = form.requests().raceRequest(ModelOption.of(ModelType.LSTM), "x", "race-1");
 
     assertThat(other.seed()).isEqualTo(7);
     assertThat(other.learningRate()).isEqualTo(0.002);
@@ -116,7 +116,7 @@ class NewTrainingViewModelTest {
   }
 
   @Test
-  void keepsEditedValuesWhenTheDatasetChanges() {
+  void keepsValuesThatWereEditedWhileTheDefaultsWereLoading() {
     form.epochs().set("5");
 
     form.useDefaults(tableDefaults(), 129);
@@ -168,8 +168,8 @@ class NewTrainingViewModelTest {
     form.epochs().set("7");
     form.additional().typed(HyperparameterCatalog.DROPOUT, ModelOption.PRETRAINED).set("0,35");
 
-    assertThat(form.leavesModelOpen()).isTrue();
-    assertThat(form.openRequest("x"))
+    assertThat(form.requests().leavesModelOpen()).isTrue();
+    assertThat(form.requests().openRequest("x"))
         .isEqualTo(
             new TaskRequest(
                 "mnist", 7, null, null, 42L, null, "x", List.of(), null, Map.of("dropout", 0.35)));
@@ -179,12 +179,12 @@ class NewTrainingViewModelTest {
   void leavesTheRecipeForTablesToTheMasterUntilItsFoldsAreChanged() {
     form.useDefaults(SampleOptions.table(), 120);
     form.choose(ModelOption.of(ModelType.MLP));
-    assertThat(form.leavesModelOpen()).isTrue();
+    assertThat(form.requests().leavesModelOpen()).isTrue();
 
     form.additional().typed(HyperparameterCatalog.FOLDS, form.model().get()).set("3");
 
     assertThat(form.choice()).isEmpty();
-    assertThat(form.request("x").additional())
+    assertThat(form.requests().request("x").additional())
         .containsEntry("recipe", "tabular")
         .containsEntry("folds", 3L);
   }
@@ -194,11 +194,11 @@ class NewTrainingViewModelTest {
     form.useDefaults(SampleOptions.photos(), 120);
     form.additional().typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED).set("resnet18");
 
-    assertThat(form.leavesModelOpen()).isFalse();
-    assertThat(form.request("x").additional()).containsEntry("encoder", "resnet18");
+    assertThat(form.requests().leavesModelOpen()).isFalse();
+    assertThat(form.requests().request("x").additional()).containsEntry("encoder", "resnet18");
 
     form.useDefaults(SampleOptions.texts(), 120);
-    assertThat(form.request("x").additional()).containsEntry("encoder", "minilm");
+    assertThat(form.requests().request("x").additional()).containsEntry("encoder", "minilm");
   }
 
   @Test
@@ -208,23 +208,25 @@ class NewTrainingViewModelTest {
     form.choose(mlp);
     form.additional().typed(HyperparameterCatalog.SHIFT, mlp).set("0,1");
 
-    assertThat(form.leavesModelOpen()).isFalse();
-    assertThat(form.request("x").additional()).isEqualTo(Map.of("shift", 0.1));
-    assertThat(form.raceRequest(ModelOption.PRETRAINED, "x", "race").additional())
+    assertThat(form.requests().leavesModelOpen()).isFalse();
+    assertThat(form.requests().request("x").additional()).isEqualTo(Map.of("shift", 0.1));
+    assertThat(form.requests().raceRequest(ModelOption.PRETRAINED, "x", "race").additional())
         .containsKey("encoder")
         .doesNotContainKey("shift");
   }
 
   @Test
-  void recommendsAgainForTheDatasetOfALaterTraining() {
+  void carriesNoSettingOverToAnotherDataset() {
     form.choose(ModelOption.of(ModelType.LSTM));
-    form.dataset().set("first");
-    form.useDefaults(SampleOptions.photos(), 120);
-    assertThat(form.model().get().type()).isEqualTo(ModelType.LSTM);
+    form.epochs().set("5");
+    form.seed().set("7");
+    form.additional().typed(HyperparameterCatalog.DROPOUT, ModelOption.PRETRAINED).set("0,35");
 
-    form.forgetParent();
     form.dataset().set("second");
     form.useDefaults(SampleOptions.photos(), 120);
+
     assertThat(form.model().get()).isEqualTo(ModelOption.PRETRAINED);
+    assertThat(form.requests().openRequest("x"))
+        .isEqualTo(new TaskRequest("second", null, null, null, 42L, null, "x", List.of(), null));
   }
 }

@@ -14,17 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetDefaultsView(
-    String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended, @Nullable ExpectedTimes expected) {
+    String dataset,
+    List<ModelDefaultsView> models,
+    @Nullable Recommendation recommended,
+    @Nullable ExpectedTimes expected) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
   }
 
   /** Defaults without times. */
-public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
-this(dataset, models, recommended, null);
-}
+  public DatasetDefaultsView(
+      String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
+    this(dataset, models, recommended, null);
+  }
 
-/** Defaults without a recommendation. */
+  /** Defaults without a recommendation. */
   public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models) {
     this(dataset, models, null);
   }

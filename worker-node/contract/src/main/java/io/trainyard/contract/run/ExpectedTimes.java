@@ -3,6 +3,7 @@ package io.trainyard.contract.run;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * About how long runs with the default settings take on a dataset, without waiting and downloads.
  *

@@ -1,10 +1,10 @@
 package io.trainyard.node.choice;
 
-import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
@@ -17,12 +17,14 @@ public record RunSettings(ClusterMeans cluster) {
   /** The defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
-    Recommendation best = new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
-List<ModelDefaultsView> models = ModelSuitability.of(data);
-return new DatasetDefaultsView(data.view().id(), models, best, new TrainingTime(data, cluster).of(best, models));
-}
+    Recommendation best =
+        new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
+    List<ModelDefaultsView> models = ModelSuitability.of(data);
+    return new DatasetDefaultsView(
+        data.view().id(), models, best, new TrainingTime(data, cluster).of(best, models));
+  }
 
-/**
+  /**
    * The settings of a run. Those of the request win.
    *
    * @param model null to choose it

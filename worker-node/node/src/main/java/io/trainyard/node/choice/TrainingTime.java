@@ -1,15 +1,16 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
-import java.util.EnumMap;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
-import java.util.List;
-import java.util.Map;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.engine.model.NetworkLayout;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
 /** Estimates how long runs take, from the operations that their networks need. */
 record TrainingTime(TrainingData data, ClusterMeans cluster) {
   /** What a worker computes on one core, in each second. */
@@ -40,7 +41,8 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
   private long seconds(ModelType model, Hyperparameters settings) {
     int workers = Math.max(1, cluster.workers());
     double encoding =
-        data.embedding(settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0) * data.view().items();
+        data.embedding(model, settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0)
+            * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
     double shared = encoding / workers + learning / Math.min(workers, settings.folds());
     return OTHER_SECONDS + Math.round(shared / OPERATIONS);
@@ -56,7 +58,8 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses = layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
+    double uses =
+        layout.architecture().parameterUses(layout.itemShape(), layout.target().outputs());
     double updates = (double) layout.parameters() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
   }

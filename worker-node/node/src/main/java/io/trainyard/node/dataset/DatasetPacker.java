@@ -1,7 +1,5 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
@@ -9,6 +7,8 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
@@ -115,17 +115,21 @@ final class DatasetPacker {
   }
 
   /** What {@link #store} would give, but without chunks and origins. Stores nothing. */
-static PackedDataset plan(NewDatasetItems input) {
-StoredOrder order = new StoredOrder(input);
-List<DatasetSplit> splits = Stream.of(Split.values()).map(split -> new DatasetSplit(order.indices(split).count(), List.of())).toList();
-try {
-return new PackedDataset(manifest(input, splits, ItemNotes.storeGroups(order, blob -> {}), null), List.of());
-} catch (IOException e) {
-throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);
-}
-}
+  static PackedDataset plan(NewDatasetItems input) {
+    StoredOrder order = new StoredOrder(input);
+    List<DatasetSplit> splits =
+        Stream.of(Split.values())
+            .map(split -> new DatasetSplit(order.indices(split).count(), List.of()))
+            .toList();
+    try {
+      return new PackedDataset(
+          manifest(input, splits, ItemNotes.storeGroups(order, blob -> {}), null), List.of());
+    } catch (IOException e) {
+      throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);
+    }
+  }
 
-private static DatasetManifest manifest(
+  private static DatasetManifest manifest(
       NewDatasetItems input,
       List<DatasetSplit> splits,
       @Nullable StoredGroups groups,

@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -21,6 +20,7 @@ import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.node.cache.BlobCache;
+import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
 import io.trainyard.node.dataset.DatasetStorer.IngestSource;
 import io.trainyard.node.dataset.DatasetStorer.IngestSource.IngestTarget;
@@ -226,18 +226,19 @@ public final class DatasetsService implements Datasets {
   }
 
   @Override
-public Optional<Planned> planned(String uploadId) {
-return uploads.inspect(uploadId, upload -> plan(uploadId, upload.items().dataset()));
-}
+  public Optional<Planned> planned(String uploadId) {
+    return uploads.inspect(uploadId, upload -> plan(uploadId, upload.items().dataset()));
+  }
 
-private Planned plan(String uploadId, ParsedDataset dataset) {
-PackedDataset packed = DatasetPacker.plan(NewDatasetItems.of(dataset, UPLOAD));
-DatasetDetails details = new DatasetDetails(UPLOAD, List.of(), List.of());
-return new Planned(datasetPublisher.view(uploadId, uploadId, details, packed, false), packed.manifest());
-}
+  private Planned plan(String uploadId, ParsedDataset dataset) {
+    PackedDataset packed = DatasetPacker.plan(NewDatasetItems.of(dataset, UPLOAD));
+    DatasetDetails details = new DatasetDetails(UPLOAD, List.of(), List.of());
+    return new Planned(
+        datasetPublisher.view(uploadId, uploadId, details, packed, false), packed.manifest());
+  }
 
-@Override
-public ChunkMap chunks(String ref) {
+  @Override
+  public ChunkMap chunks(String ref) {
     DatasetView view = catalog.find(ref);
     return chunkCopyCounter.locate(view.id(), catalog.manifest(view.id()));
   }

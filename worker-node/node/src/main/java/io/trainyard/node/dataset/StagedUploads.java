@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset;
 
-import java.util.function.Function;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Uploads that were read and wait on the disk of this master to be published. They are discarded an
@@ -167,11 +167,11 @@ public final class StagedUploads implements Uploads {
   }
 
   /** Reads an upload while nothing changes it; empty if there is none with this id. */
-<T> Optional<T> inspect(String id, Function<PendingUpload, T> read) {
-return locks.withLock(id, () -> Optional.ofNullable(pendingUploads.get(id)).map(read));
-}
+  <T> Optional<T> inspect(String id, Function<PendingUpload, T> read) {
+    return locks.withLock(id, () -> Optional.ofNullable(pendingUploads.get(id)).map(read));
+  }
 
-private PendingUpload require(String id) {
+  private PendingUpload require(String id) {
     PendingUpload found = pendingUploads.get(id);
     if (found == null) {
       throw new TrainyardException(

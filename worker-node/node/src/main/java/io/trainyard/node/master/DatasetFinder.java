@@ -18,12 +18,15 @@ record DatasetFinder(Datasets datasets) {
   }
 
   /** Also takes the id of an upload, for the dataset that it would become. */
-TrainingData requireOrPlan(String ref) {
-return datasets.planned(ref).map(plan -> new TrainingData(plan.view(), plan.manifest())).orElseGet(() -> require(ref));
-}
+  TrainingData requireOrPlan(String ref) {
+    return datasets
+        .planned(ref)
+        .map(plan -> new TrainingData(plan.view(), plan.manifest()))
+        .orElseGet(() -> require(ref));
+  }
 
-/**
- * Finds a dataset. Empty for the default dataset, which is stored when a run needs it, and if the
+  /**
+   * Finds a dataset. Empty for the default dataset, which is stored when a run needs it, and if the
    * store does not answer.
    *
    * @param needed whether to throw if the store does not answer, because the default settings,

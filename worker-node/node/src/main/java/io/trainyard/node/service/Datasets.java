@@ -1,6 +1,5 @@
 package io.trainyard.node.service;
 
-import java.util.Optional;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -11,6 +10,7 @@ import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.data.item.Split;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The stored datasets. Blocking; failures are TrainyardExceptions. A {@code ref} is an id, a unique
@@ -49,9 +49,11 @@ public interface Datasets {
   /** Loads all chunks of the dataset into Redis. */
   WarmAnswer warm(String ref);
 
-/** The dataset that an upload would become; empty if no upload has this id. */
-default Optional<Planned> planned(String uploadId) { return Optional.empty(); }
+  /** The dataset that an upload would become; empty if no upload has this id. */
+  default Optional<Planned> planned(String uploadId) {
+    return Optional.empty();
+  }
 
-/** A dataset that is not stored: it has the id of its upload, and no chunks. */
-record Planned(DatasetView view, DatasetManifest manifest) {}
+  /** A dataset that is not stored: it has the id of its upload, and no chunks. */
+  record Planned(DatasetView view, DatasetManifest manifest) {}
 }

@@ -1,10 +1,11 @@
 package io.trainyard.node.choice;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.ModelType;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class TrainingTimeTest {
   private static ExpectedTimes of(TrainingData data) {

@@ -1,0 +1,63 @@
+package io.trainyard.desktop.page.datasets;
+
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2AL;
+import org.kordamp.ikonli.material2.Material2OutlinedAL;
+import org.kordamp.ikonli.material2.Material2OutlinedMZ;
+
+/** Invites the user to drop or choose data, or to take an example. The window takes the drop. */
+public final class DropInvitation extends VBox {
+  public DropInvitation(PageContext context) {
+    Translations texts = context.texts();
+    DataChooser chooser = new DataChooser(context);
+    Button file =
+        Buttons.primary(
+            Material2AL.ADD, texts.get("datasets.chooseFile"), () -> chooser.pickFiles(this));
+    Button folder =
+        Buttons.of(
+            Material2OutlinedAL.FOLDER,
+            texts.get("datasets.chooseFolder"),
+            () -> chooser.pickFolder(this));
+    Button table =
+        example("example-table", texts.get("datasets.example.table"), chooser::takeExampleTable);
+    Button digits =
+        example(
+            "example-mnist",
+            texts.get("datasets.example.mnist"),
+            () -> context.navigation().trainOn(TaskRequest.DEFAULT_DATASET));
+    getChildren()
+        .addAll(
+            new FontIcon(Material2OutlinedMZ.SAVE_ALT),
+            LabelFactory.wrapped(texts.get("datasets.invite"), "big-title"),
+            LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted"),
+            centred(file, folder),
+            centred(LabelFactory.caption(texts.get("datasets.examples")), table, digits));
+    getStyleClass().add("invitation");
+    setMinHeight(USE_PREF_SIZE);
+  }
+
+  private static Button example(String id, String title, Runnable take) {
+    Button button = Buttons.of(title, take);
+    button.setId(id);
+    button.getStyleClass().add("small");
+    return button;
+  }
+
+  private static Node centred(Node... parts) {
+    FlowPane line = new FlowPane(8, 8, parts);
+    line.setAlignment(Pos.CENTER);
+    setMargin(line, new Insets(6, 0, 0, 0));
+    return line;
+  }
+}

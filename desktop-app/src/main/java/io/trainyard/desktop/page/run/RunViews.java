@@ -1,0 +1,125 @@
+package io.trainyard.desktop.page.run;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CardTabs;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.models.TryPane;
+import io.trainyard.desktop.page.result.ResultView;
+import io.trainyard.desktop.text.Translations;
+import javafx.beans.Observable;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.material2.Material2MZ;
+import org.kordamp.ikonli.material2.Material2OutlinedAL;
+import org.kordamp.ikonli.material2.Material2OutlinedMZ;
+
+/**
+ * The tabs of a run's page: its training and its log, and once it has succeeded, its result and its
+ * model.
+ */
+final class RunViews extends VBox implements AutoCloseable {
+  private final CardTabs tabs = new CardTabs();
+  private final StackPane views = new StackPane();
+  private final ResultView result;
+  private final TryPane tryPane;
+  private final ToggleButton resultTab;
+  private final ToggleButton tryTab;
+  private final ToggleButton trainingTab;
+  private final HBox actions;
+
+  RunViews(PageContext context, Node training, Node log, RunFiles files) {
+    Translations texts = context.texts();
+    result = new ResultView(context);
+    tryPane = new TryPane(context);
+    resultTab = add("run-result", texts.get("run.view.result"), result);
+    tryTab = add("run-try-tab", texts.get("run.view.try"), tryPane);
+    trainingTab = add("run-training", texts.get("run.view.training"), training);
+    add("run-log", texts.get("run.view.log"), log);
+    tryTab.setOnAction(event -> openTry());
+    // The fields appear only when the model has said what it takes.
+    tryPane
+        .getChildrenUnmodifiable()
+        .addListener(
+            (Observable parts) -> {
+              if (tryTab.isSelected() && !tryPane.isFocusWithin()) {
+                openTry();
+              }
+            });
+    actions = actions(texts, files);
+    tabs.getStyleClass().add("view-tabs");
+    views.setMinSize(0, 0);
+    views.setAlignment(Pos.TOP_LEFT);
+    setVgrow(views, Priority.ALWAYS);
+    getStyleClass().add("run-column");
+    getChildren().addAll(LabelFactory.line(12, tabs, LabelFactory.spacer(), actions), views);
+    show(null, null);
+  }
+
+  /**
+   * Hidden views keep their size, so that the charts can be exported while another one is shown.
+   */
+  private ToggleButton add(String id, String title, Node view) {
+    ToggleButton tab = tabs.add(title, () -> {});
+    tab.setId(id);
+    view.visibleProperty().bind(tab.selectedProperty());
+    views.getChildren().add(view);
+    return tab;
+  }
+
+  private HBox actions(Translations texts, RunFiles files) {
+    Button tryIt = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("run.try"), this::openTry);
+    tryIt.setId("run-try");
+    tryIt.visibleProperty().bind(tryTab.selectedProperty().not());
+    Button export =
+        Buttons.of(Material2OutlinedMZ.SAVE_ALT, texts.get("run.model"), files::saveModel);
+    export.setId("run-export");
+    export.setTooltip(new Tooltip(texts.get("run.model.hint")));
+    Button report =
+        Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), files::saveReport);
+    report.setId("run-report");
+    report.setTooltip(new Tooltip(texts.get("run.report.hint")));
+    return LabelFactory.line(8, tryIt, export, report);
+  }
+
+  @Override
+  public void close() {
+    tryPane.close();
+  }
+
+  private void openTry() {
+    tryTab.setSelected(true);
+    // Without it, the content of a new scroll pane is not in the window yet.
+    tryPane.applyCss();
+    tryPane.focusInput();
+  }
+
+  /** A run that has succeeded opens with its result; others with their training. */
+  void show(@Nullable RunView before, @Nullable RunView now) {
+    boolean done = now != null && now.result() != null;
+    actions.setVisible(done);
+    CardTabs.offer(resultTab, done);
+    CardTabs.offer(tryTab, done);
+    if (!done && (before == null || resultTab.isSelected() || tryTab.isSelected())) {
+      trainingTab.setSelected(true);
+    }
+    if (now != null && done && (before == null || before.result() == null)) {
+      result.show(now);
+      tryPane.show(now);
+      // Otherwise the focus of the hidden view would move on to a button that starts a run.
+      if (isFocusWithin()) {
+        resultTab.requestFocus();
+      }
+      resultTab.setSelected(true);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.trainyard.desktop.page.training;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.text.LocalFormats;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns the form into requests. Use it only while the form has no error. */
+record TrainingRequests(NewTrainingViewModel form) {
+  /**
+   * The request to submit.
+   *
+   * @param suggestedName the name of the run unless the user has typed one
+   */
+  TaskRequest request(String suggestedName) {
+    String typed = form.name().get().strip();
+    return new TaskRequest(
+        form.dataset().get().strip(),
+        (int) BasicSettings.whole(form.epochs()),
+        (int) BasicSettings.whole(form.batchSize()),
+        LocalFormats.parse(form.learningRate().get()),
+        BasicSettings.whole(form.seed()),
+        null,
+        typed.isEmpty() ? suggestedName : typed,
+        form.tagList(),
+        null,
+        form.additional().request(form.model().get()));
+  }
+
+  /** Whether the master is to choose the encoder, so that the run records why it was chosen. */
+  boolean leavesModelOpen() {
+    return (form.model().get().pretrained() || form.usesTabularRecipe())
+        && form.choice().isPresent();
+  }
+
+  /**
+   * Like {@link #request}, but only with what the user has changed: without weights, the master
+   * chooses another model, which the defaults of this one would not suit.
+   */
+  TaskRequest openRequest(String suggestedName) {
+    TaskRequest all = request(suggestedName);
+    Hyperparameters usual = form.options().defaultsOf(form.model().get());
+    return new TaskRequest(
+        all.dataset(),
+        CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
+        CloneRequestBuilder.ifChanged(usual.batchSize(), all.batchSize()),
+        CloneRequestBuilder.ifChanged(usual.learningRate(), all.learningRate()),
+        all.seed(),
+        null,
+        all.name(),
+        all.tags(),
+        null,
+        form.additional().changed(form.model().get()));
+  }
+
+  /**
+   * A request for another model: same input, but its default learning rate, and the units and
+   * filters that its card shows. Epochs and batches are not shared across the use of an encoder.
+   */
+  TaskRequest raceRequest(ModelOption other, String suggestedName, String raceTag) {
+    List<String> allTags = new ArrayList<>(form.tagList());
+    allTags.add(raceTag);
+    boolean selected = other.equals(form.model().get());
+    boolean alike = other.pretrained() == form.model().get().pretrained();
+    Hyperparameters usual = form.options().defaultsOf(other);
+    return new TaskRequest(
+        form.dataset().get().strip(),
+        alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs(),
+        alike ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize(),
+        selected ? LocalFormats.parse(form.learningRate().get()) : usual.learningRate(),
+        BasicSettings.whole(form.seed()),
+        null,
+        suggestedName,
+        allTags,
+        null,
+        form.additional().request(other));
+  }
+}

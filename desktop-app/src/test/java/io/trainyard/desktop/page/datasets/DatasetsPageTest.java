@@ -1,0 +1,131 @@
+package io.trainyard.desktop.page.datasets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.desktop.CutOffTexts;
+import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.theme.StyleSheets;
+import io.trainyard.desktop.theme.Theme;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.layout.StackPane;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class DatasetsPageTest {
+  @TempDir Path folder;
+
+  private final TestMaster master = new TestMaster();
+  private final FakeWindow window = new FakeWindow();
+  private final FakeDatasetApi api = new FakeDatasetApi();
+  private final StackPane root = new StackPane();
+
+  @BeforeAll
+  static void startToolkit() throws Exception {
+    WindowThread.start();
+    WindowThread.get(
+        () -> {
+          StyleSheets.loadFonts();
+          return true;
+        });
+  }
+
+  @AfterEach
+  void close() {
+    master.close();
+  }
+
+  @Test
+  void oneButtonSavesTheUploadAndTrainsOnIt() throws Exception {
+    master.on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+
+    inPage(Language.ENGLISH, () -> fire("#train"));
+
+    assertThat(api.requests).last().asString().startsWith("publish ");
+    assertThat(master.requests()).contains("POST /send_task/auto");
+    assertThat(window.opened()).containsExactly("c");
+  }
+
+  @Test
+  void theOtherModelsAreOneClickAway() throws Exception {
+    inPage(Language.ENGLISH, () -> fire("#other-model"));
+
+    assertThat(window.opened()).containsExactly("train on titanic");
+  }
+
+  @Test
+  void anUploadThatIsBeingSavedIsListedOnce() throws Exception {
+    api.storing = List.of(new Storing("titanic", Storing.Step.STORING, 1, 891));
+
+    assertThat(inPage(Language.ENGLISH, () -> root.lookupAll(".dataset-line"))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void aLongRefusalOfAColumnIsShownWholeInTheSmallestWindow(Language language) throws Exception {
+    String refusal = "Column name has too many different values, which are no classes. ".repeat(3);
+    api.refusal = new TrainyardException(ErrorCode.INVALID_DATASET, refusal);
+
+    List<String> cutOff =
+        inPage(
+            language,
+            () -> {
+              ComboBox<?> use = (ComboBox<?>) root.lookup(".column-row .combo-box");
+              use.getSelectionModel()
+                  .select(List.<Object>copyOf(use.getItems()).indexOf(ColumnRole.CLASS));
+              layOut();
+              assertThat(root.lookupAll(".column-row .wrong")).isNotEmpty();
+              return CutOffTexts.in(root);
+            });
+
+    // The values of a column are examples, and have a tooltip.
+    assertThat(cutOff)
+        .allMatch(text -> text.matches(".*(Southampton|Braund|e\\.g\\.|z\\. ?B\\.).*"));
+  }
+
+  private boolean fire(String id) {
+    ((Button) root.lookup(id)).fire();
+    window.tasks().doAll();
+    return true;
+  }
+
+  private <T> T inPage(Language language, Supplier<T> action) throws Exception {
+    return WindowThread.get(
+        () -> {
+          try (DatasetsPage page =
+              new DatasetsPage(
+                  window.context(language, new FakeConnection(master.client()), folder), api)) {
+            root.getChildren().add(page.node());
+            StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
+            page.onShown();
+            layOut();
+            return action.get();
+          }
+        });
+  }
+
+  private void layOut() {
+    window.tasks().doAll();
+    for (int i = 0; i < 3; i++) {
+      root.applyCss();
+      root.layout();
+    }
+  }
+}

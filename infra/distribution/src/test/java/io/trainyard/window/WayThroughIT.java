@@ -1,0 +1,134 @@
+package io.trainyard.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.acceptance.RealWeights;
+import io.trainyard.acceptance.TestCluster;
+import io.trainyard.contract.encoder.Encoder;
+import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From the user's files to an answer for a new item, in the real window, counting the clicks. */
+@Tag("long")
+class WayThroughIT {
+  private static final int MOST_CLICKS = 4;
+  private static final TestCluster CLUSTER = TestCluster.shared();
+
+  @TempDir Path folder;
+
+  private final Random random = new Random(1);
+  private ControlCenterRobot window;
+
+  @BeforeEach
+  void open() throws TimeoutException {
+    window = ControlCenterRobot.open(CLUSTER.home());
+  }
+
+  @AfterEach
+  void close() throws TimeoutException {
+    window.close();
+  }
+
+  @Test
+  void fromAFolderOfPhotos() throws IOException {
+    RealWeights.assume(CLUSTER, Encoder.DINOV2_SMALL);
+    for (int i = 0; i < 15; i++) {
+      photo(folder.resolve("toys/ball/" + i + ".png"), /* round= */ true);
+      photo(folder.resolve("toys/brick/" + i + ".png"), /* round= */ false);
+    }
+
+    trainAndTry(folder.resolve("toys"), "One of 2 classes: ball, brick.", "15 items");
+    window.drop("#try-pane", photo(folder.resolve("new.png"), /* round= */ false));
+
+    awaitAnswer(answer -> assertThat(answer).endsWith("brick"));
+  }
+
+  @Test
+  void fromATableWithAPrice() throws IOException {
+    StringBuilder table = new StringBuilder("area,floor,price\n");
+    for (int i = 0; i < 200; i++) {
+      int area = 30 + random.nextInt(120);
+      table.append(
+          area + "," + random.nextInt(6) + "," + (3000 * area + random.nextInt(9000)) + "\n");
+    }
+
+    trainAndTry(Files.writeString(folder.resolve("flats.csv"), table), "A number from", "floor");
+    window.type("130");
+
+    awaitAnswer(
+        answer -> {
+          assertThat(answer).startsWith("price: ");
+          assertThat(Long.parseLong(answer.replaceAll("\\D", ""))).isBetween(360_000L, 430_000L);
+        });
+  }
+
+  @Test
+  void fromATableOfTexts() throws IOException {
+    RealWeights.assume(CLUSTER, Encoder.MINILM);
+    StringBuilder table = new StringBuilder("message,topic\n");
+    for (int i = 0; i < 30; i++) {
+      table.append(
+          "The parcel with my order %d has still not been delivered to me,shipping\n".formatted(i));
+      table.append(
+          "You have charged my credit card twice for the invoice %d,billing\n".formatted(i));
+    }
+
+    trainAndTry(
+        Files.writeString(folder.resolve("tickets.csv"), table),
+        "One of 2 classes",
+        "The parcel with my order 0");
+    window.type("When will the parcel arrive?");
+    awaitAnswer(answer -> assertThat(answer).isEqualTo("topic: shipping"));
+    window.type("My card was charged too much");
+
+    awaitAnswer(answer -> assertThat(answer).isEqualTo("topic: billing"));
+  }
+
+  private void trainAndTry(Path data, String... understood) {
+    window.drop(".top-bar", data);
+    window.awaitTexts(List.of("What do you want to predict?", "Recommended: ", "minute"));
+    assertThat(window.page()).contains(understood);
+    window.click("#train");
+    window.awaitTexts(List.of("Expect ", "Always "));
+    window.click("#run-try");
+    window.awaitFocusWithin("#try-pane");
+  }
+
+  private void awaitAnswer(Consumer<String> check) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> check.accept(window.textOf("#try-pane .answer")));
+    assertThat(window.clicks()).isLessThanOrEqualTo(MOST_CLICKS);
+  }
+
+  private Path photo(Path file, boolean round) throws IOException {
+    BufferedImage image = new BufferedImage(128, 128, BufferedImage.TYPE_INT_RGB);
+    Graphics2D pen = image.createGraphics();
+    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.3f, 0.9f));
+    pen.fillRect(0, 0, 128, 128);
+    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.9f, 0.5f));
+    int corner = round ? 128 : 0;
+    int side = 50 + random.nextInt(30);
+    pen.fillRoundRect(8 + random.nextInt(32), 8 + random.nextInt(32), side, side, corner, corner);
+    pen.dispose();
+    Files.createDirectories(file.getParent());
+    ImageIO.write(image, "png", file.toFile());
+    return file;
+  }
+}
