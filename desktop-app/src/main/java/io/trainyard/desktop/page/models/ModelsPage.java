@@ -16,6 +16,7 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -78,7 +79,10 @@ public final class ModelsPage implements Page {
     trying.managedProperty().bind(trying.visibleProperty());
     VBox.setVgrow(table, Priority.ALWAYS);
     TitledCard all = new TitledCard(texts.get("models.all"), table);
-    all.getStyleClass().add("models-card");
+    Button tokens =
+        Buttons.of(Material2MZ.VPN_KEY, texts.get("models.token.title") + "…", this::openTokens);
+    tokens.getStyleClass().add("small");
+    all.withAction(tokens).getStyleClass().add("models-card");
 
     all.note()
         .textProperty()
@@ -179,6 +183,13 @@ public final class ModelsPage implements Page {
     if (row != null && !row.learning()) {
       commands.download(row, ModelFormat.DL4J);
     }
+  }
+
+  private void openTokens() {
+    PredictTokensView.open(
+        context,
+        window(),
+        viewModel.rows().stream().flatMap(row -> row.labels().stream()).sorted().toList());
   }
 
   private Window window() {

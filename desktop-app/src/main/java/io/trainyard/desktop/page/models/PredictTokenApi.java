@@ -1,0 +1,47 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.token.NewToken;
+import io.trainyard.contract.token.TokenRequest;
+import io.trainyard.contract.token.TokenView;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The calls for predict tokens. They block: use them in background tasks only. */
+interface PredictTokenApi {
+  List<TokenView> list();
+
+  NewToken create(TokenRequest request);
+
+  void revoke(String id);
+
+  /** Where a program sends an item for this model or label. */
+  URI address(String model);
+
+  /** Calls the connected cluster. */
+  static PredictTokenApi of(Supplier<TrainyardClient> client) {
+    return new PredictTokenApi() {
+      @Override
+      public List<TokenView> list() {
+        return client.get().tokens().list().tokens();
+      }
+
+      @Override
+      public NewToken create(TokenRequest request) {
+        return client.get().tokens().create(request);
+      }
+
+      @Override
+      public void revoke(String id) {
+        client.get().tokens().revoke(id);
+      }
+
+      @Override
+      public URI address(String model) {
+        return client.get().master().resolve(Route.MODEL_PREDICT.with(model));
+      }
+    };
+  }
+}

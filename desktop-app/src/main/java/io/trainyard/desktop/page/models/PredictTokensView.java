@@ -1,0 +1,224 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.token.NewToken;
+import io.trainyard.contract.token.TokenRequest;
+import io.trainyard.contract.token.TokenView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.ErrorMark;
+import io.trainyard.desktop.control.FormField;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
+import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Alert;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.kordamp.ikonli.material2.Material2AL;
+
+/** Creates, lists and revokes predict tokens. Use it on the JavaFX thread. */
+final class PredictTokensView extends VBox {
+  private final PageContext context;
+  private final Translations texts;
+  private final PredictTokenApi api;
+  private final Predicate<TokenView> confirmed;
+  private final TextField name = new TextField();
+  private final ComboBox<String> scope = new ComboBox<>();
+  private final Button create;
+  private final Label problem = LabelFactory.wrapped("", "field-hint");
+  private final NewTokenBox secret;
+  private final VBox list = new VBox();
+
+  private record Created(NewToken token, URI address) {}
+
+  /**
+   * Creates the view and loads the tokens.
+   *
+   * @param labels the model labels to which a token can be limited
+   * @param confirmed asks the user whether to revoke a token
+   */
+  PredictTokensView(
+      PageContext context,
+      PredictTokenApi api,
+      List<String> labels,
+      Predicate<TokenView> confirmed) {
+    this.context = context;
+    this.texts = context.texts();
+    this.api = api;
+    this.confirmed = confirmed;
+    this.secret = new NewTokenBox(texts);
+    this.create = Buttons.primary(Material2AL.ADD, texts.get("models.token.create"), this::create);
+    getStyleClass().add("predict-tokens");
+    getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
+    problem.managedProperty().bind(problem.textProperty().isNotEmpty());
+    ScrollPane scroll = new ScrollPane(new VBox(8, secret, list));
+    scroll.setFitToWidth(true);
+    setVgrow(scroll, Priority.ALWAYS);
+    getChildren()
+        .addAll(
+            LabelFactory.wrapped(texts.get("models.token.hint"), "muted"),
+            form(labels),
+            problem,
+            scroll);
+    reload();
+  }
+
+  /** Opens the view in a dialog. */
+  static void open(PageContext context, Window owner, List<String> labels) {
+    Translations texts = context.texts();
+    Dialog<ButtonType> dialog = new Dialog<>();
+    dialog.initOwner(owner);
+    dialog.setTitle(texts.get("models.token.title"));
+    dialog.setHeaderText(dialog.getTitle());
+    DialogPane pane = dialog.getDialogPane();
+    PredictTokenApi api = PredictTokenApi.of(context.connection()::client);
+    pane.setContent(
+        new PredictTokensView(context, api, labels, token -> confirm(texts, pane, token)));
+    pane.getButtonTypes()
+        .add(new ButtonType(texts.get("models.token.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    dialog.show();
+  }
+
+  private static boolean confirm(Translations texts, Node owner, TokenView token) {
+    Alert question =
+        ConfirmationDialogs.question(
+            texts,
+            texts.get("models.token.revokeThis", token.name()),
+            texts.get("models.token.revokeHint"),
+            texts.get("models.token.revoke"));
+    question.initOwner(owner.getScene().getWindow());
+    return question.showAndWait().filter(ConfirmationDialogs::isYes).isPresent();
+  }
+
+  private Node form(List<String> labels) {
+    scope.getItems().add(texts.get("models.all"));
+    scope.getItems().addAll(labels);
+    scope.getSelectionModel().selectFirst();
+    name.setOnAction(event -> create.fire());
+    FormField nameField = new FormField("token-name", texts.get("models.token.name"), name);
+    HBox.setHgrow(nameField, Priority.ALWAYS);
+    HBox form =
+        new HBox(
+            8,
+            nameField,
+            new FormField("token-scope", texts.get("models.token.scope"), scope),
+            create);
+    form.setAlignment(Pos.BOTTOM_LEFT);
+    return form;
+  }
+
+  private void create() {
+    String given = name.getText().strip();
+    if (given.isEmpty() || given.length() > TokenRequest.MAX_NAME_LENGTH) {
+      ErrorMark.show(
+          name,
+          problem,
+          Optional.of(texts.get("models.token.nameRule", TokenRequest.MAX_NAME_LENGTH)),
+          "");
+      return;
+    }
+    String label = scope.getSelectionModel().getSelectedIndex() > 0 ? scope.getValue() : null;
+    create.setDisable(true);
+    ErrorMark.show(name, problem, Optional.empty(), "");
+    call(progress -> created(new TokenRequest(given, label)), this::show)
+        .onEnd(() -> create.setDisable(false));
+  }
+
+  /** The address comes first, because nothing may fail once the only copy of the secret is here. */
+  private Created created(TokenRequest request) {
+    URI address = api.address(Objects.requireNonNullElse(request.label(), "MODEL"));
+    return new Created(api.create(request), address);
+  }
+
+  private void show(Created created) {
+    secret.show(created.token(), created.address());
+    name.clear();
+    reload();
+  }
+
+  private void reload() {
+    call(progress -> api.list(), this::showTokens);
+  }
+
+  private void showTokens(List<TokenView> tokens) {
+    list.getChildren().setAll(tokens.stream().map(this::row).toList());
+    if (tokens.isEmpty()) {
+      list.getChildren().add(LabelFactory.muted(texts.get("models.token.none")));
+    }
+  }
+
+  private Node row(TokenView token) {
+    String models =
+        token.label() == null
+            ? texts.get("models.all")
+            : texts.get("models.token.only", token.label());
+    String age = texts.formats().ago(token.createdAt(), context.clock().instant());
+    Button revoke = Buttons.of(texts.get("models.token.revoke"), () -> revoke(token));
+    revoke.getStyleClass().addAll("small", "danger");
+    revoke.setAccessibleText(texts.get("models.token.revokeThis", token.name()));
+    VBox facts =
+        new VBox(
+            LabelFactory.wrapped(token.name(), "strong"),
+            LabelFactory.caption(models + " · " + age));
+    HBox row = LabelFactory.line(8, facts, LabelFactory.spacer(), revoke);
+    row.getStyleClass().add("row");
+    return row;
+  }
+
+  private void revoke(TokenView token) {
+    if (confirmed.test(token)) {
+      ErrorMark.show(name, problem, Optional.empty(), "");
+      call(
+          progress -> {
+            api.revoke(token.id());
+            return token;
+          },
+          revoked -> {
+            secret.forget(revoked);
+            reload();
+          });
+    }
+  }
+
+  private <T> RunningTask call(BlockingWork<T> work, Consumer<T> then) {
+    return context
+        .tasks()
+        .start(
+            BackgroundTask.unlisted(texts.get("models.token.title"), work)
+                .onSuccess(then)
+                .onFailure(this::failed));
+  }
+
+  private void failed(Exception failure) {
+    boolean taken =
+        failure instanceof TrainyardException known && known.code() == ErrorCode.NAME_TAKEN;
+    String sentence =
+        taken ? texts.get("models.token.taken") : FailureMessage.of(texts, failure).happened();
+    ErrorMark.show(taken ? name : problem, problem, Optional.of(sentence), "");
+  }
+}
