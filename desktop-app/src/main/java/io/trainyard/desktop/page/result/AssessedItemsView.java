@@ -11,7 +11,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * Items as the user knows them, pictures or rows, below a sentence. Use it on the JavaFX thread.
+ * Items as the user knows them, pictures, recordings or rows, below a sentence. Use it on the
+ * JavaFX thread.
  */
 final class AssessedItemsView extends VBox {
   private final Label explanation = LabelFactory.wrapped("", "caption");
@@ -39,7 +40,7 @@ final class AssessedItemsView extends VBox {
     boolean arePictures =
         items.stream()
             .map(item -> item.place().item())
-            .anyMatch(item -> item != null && item.png() != null);
+            .anyMatch(item -> item != null && (item.png() != null || item.recording() != null));
     pictures.show(arePictures ? items : List.of());
     rows.show(arePictures ? List.of() : items);
     List<Node> parts =

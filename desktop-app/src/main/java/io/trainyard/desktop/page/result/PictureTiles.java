@@ -1,8 +1,10 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.RecordingPlot;
 import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
 import java.util.List;
@@ -15,7 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Draws the pictures of a dataset. Use it on the JavaFX thread. */
+/** Draws the pictures or recordings of a dataset. Use it on the JavaFX thread. */
 public record PictureTiles(Translations texts) {
   private static final double SIMILAR = 56;
   private static final double GAP = 4;
@@ -49,14 +51,22 @@ public record PictureTiles(Translations texts) {
     ItemSample item = place.item();
     if (item != null) {
       String where = new AssessedItemTexts(texts).place(place);
-      ImageView view = new ImageView(new Image(new ByteArrayInputStream(item.picture())));
-      view.setPreserveRatio(true);
-      view.setFitWidth(size);
-      view.setFitHeight(size);
-      frame.getChildren().add(view);
+      frame.getChildren().add(drawn(item, size));
       frame.setAccessibleText(item.label() + " " + where);
       Tooltip.install(frame, new Tooltip(item.label() + "\n" + where));
     }
     return frame;
+  }
+
+  private static Node drawn(ItemSample item, double size) {
+    RecordingSample recording = item.recording();
+    if (recording != null) {
+      return new RecordingPlot(recording, size, size);
+    }
+    ImageView view = new ImageView(new Image(new ByteArrayInputStream(item.picture())));
+    view.setPreserveRatio(true);
+    view.setFitWidth(size);
+    view.setFitHeight(size);
+    return view;
   }
 }
