@@ -62,10 +62,15 @@ final class ServingBenchmark {
     try {
       ModelsClient models =
           new TrainyardClient(ClientConfig.of(List.of(client.master()), token.secret())).models();
+      double before = masterSeconds();
       double first =
           seconds(() -> models.predict(run, ItemRequest.ofRow(new OrdersTable(0).row())));
       return new ServingReport(
-          Machine.here(), run, first, fresh, loads(models, run), file(models, run));
+          Machine.here(),
+          run,
+          new ServingReport.First(first, masterSeconds() - before, fresh),
+          loads(models, run),
+          file(models, run));
     } finally {
       client.tokens().revoke(token.token().id());
     }

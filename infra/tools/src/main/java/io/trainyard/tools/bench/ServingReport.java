@@ -6,20 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What {@code bench --serve} has measured.
- *
- * @param firstSeconds of the first prediction
- * @param firstAfterStart whether the master had answered no other prediction, and no run was
- *     trained for it
- */
-record ServingReport(
-    Machine machine,
-    String runId,
-    double firstSeconds,
-    boolean firstAfterStart,
-    List<Load> loads,
-    File file) {
+/** What {@code bench --serve} has measured. */
+record ServingReport(Machine machine, String runId, First first, List<Load> loads, File file) {
+  /**
+   * The first prediction of the bench.
+   *
+   * @param afterStart whether the master had answered no other one, and no run was trained for it
+   */
+  record First(double seconds, double masterSeconds, boolean afterStart) {}
+
   /**
    * Requests with one row each, from clients that wait for each answer.
    *
@@ -57,8 +52,10 @@ record ServingReport(
     lines.add(
         format("%d cores, %s, Java %s", machine.cores(), machine.processor(), machine.java()));
     lines.add(
-        format("First prediction: %.2f s", firstSeconds)
-            + (firstAfterStart
+        format(
+                "First prediction: %.2f s; master: %.2f s of processor time",
+                first.seconds(), first.masterSeconds())
+            + (first.afterStart()
                 ? ""
                 : " (not after a start; for that, run `trainyard down` and the bench again)"));
     lines.addAll(table.lines(style));
