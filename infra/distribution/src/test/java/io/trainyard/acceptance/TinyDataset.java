@@ -40,6 +40,9 @@ record TinyDataset(String name, Content content, List<String> options) {
           TinyDataset::writeLengths,
           List.of("--label", "length", "--predict", "number"));
 
+  static final TinyDataset RECORDINGS =
+      new TinyDataset("tiny-recordings", folder -> RecordingFiles.TS.write(folder, 4), List.of());
+
   interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;

@@ -13,14 +13,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises the format of dataset files. Blocking. */
 public final class DatasetFiles {
   private static final Pattern ENDING = Pattern.compile("\\.([a-z0-9]+)$");
+
+  private static final Pattern TRAINING = Pattern.compile("(.+)_TRAIN(\\.\\w+)");
 
   private DatasetFiles() {}
 
@@ -41,8 +45,8 @@ public final class DatasetFiles {
   }
 
   /**
-   * Prepares the uploads of several files. All IDX files together are one dataset; each other file
-   * or folder is a dataset by itself.
+   * Prepares the uploads of several files. All IDX files together are one dataset, and so is a pair
+   * such as ECG_TRAIN.ts and ECG_TEST.ts; each other file or folder is a dataset by itself.
    *
    * @throws TrainyardException INVALID_REQUEST with a message for the user
    */
@@ -62,10 +66,27 @@ public final class DatasetFiles {
       Path folder = Objects.requireNonNullElse(first.getParent(), first);
       found.add(new NewDataset(nameOf(folder), content, UploadOptions.NONE));
     }
-    given.stream()
-        .filter(file -> !idx.contains(file))
-        .forEach(file -> found.add(of(nameOf(file), file, null)));
+    List<Path> others = given.stream().filter(file -> !idx.contains(file)).toList();
+    Set<Path> tests =
+        others.stream().flatMap(file -> testOf(file, others).stream()).collect(Collectors.toSet());
+    for (Path file : others) {
+      Optional<Path> test = testOf(file, others);
+      if (test.isPresent()) {
+        found.add(of(nameOf(file).replaceFirst("_TRAIN$", ""), file, test.get()));
+      } else if (!tests.contains(file)) {
+        found.add(of(nameOf(file), file, null));
+      }
+    }
     return List.copyOf(found);
+  }
+
+  /** Such as ECG_TEST.ts for ECG_TRAIN.ts, if it is among the files. */
+  private static Optional<Path> testOf(Path file, List<Path> given) {
+    Matcher name = TRAINING.matcher(String.valueOf(file.getFileName()));
+    return name.matches()
+        ? Optional.of(file.resolveSibling(name.group(1) + "_TEST" + name.group(2)))
+            .filter(given::contains)
+        : Optional.empty();
   }
 
   /** Derives a dataset's name from a file name without its extension. */

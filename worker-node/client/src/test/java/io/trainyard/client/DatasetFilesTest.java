@@ -40,6 +40,17 @@ class DatasetFilesTest {
   }
 
   @Test
+  void aPublishedPairOfRecordingsIsOneDataset() throws IOException {
+    Path test = file("ECG_TEST.ts");
+    Path training = file("ECG_TRAIN.ts");
+
+    assertThat(DatasetFiles.of(List.of(test, training)))
+        .containsExactly(
+            new NewDataset(
+                "ECG", new Content.Table(training, Optional.of(test)), UploadOptions.NONE));
+  }
+
+  @Test
   void findsIdxFilesInAFolder() throws IOException {
     file("emnist-letters-train-images-idx3-ubyte");
     file("emnist-letters-train-labels-idx1-ubyte");
