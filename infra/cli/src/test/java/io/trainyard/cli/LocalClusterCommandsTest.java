@@ -51,6 +51,14 @@ class LocalClusterCommandsTest {
   }
 
   @Test
+  void joinRefusesTooManyWorkersBeforeItUsesTheToken() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+
+    assertThat(commandSession.run("join", "127.0.0.1:1", "TOKEN", "--workers", "99")).isEqualTo(1);
+    assertThat(commandSession.err()).contains("1 to 64 workers, not 99");
+  }
+
+  @Test
   void everyCommandHasHelp() {
     CommandSession commandSession = new CommandSession(home, false, "");
 
