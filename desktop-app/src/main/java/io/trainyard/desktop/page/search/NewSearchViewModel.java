@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.search;
 
+import java.time.Duration;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -210,6 +211,11 @@ final class NewSearchViewModel {
   /** The search as the cluster would complete it; empty while the input is invalid. */
   Optional<SearchSpec> spec() {
     return isValid() ? Optional.of(request().toSpec(null)) : Optional.empty();
+  }
+
+  /** How long the master expects one training of the chosen model to take. */
+  Optional<Duration> expectedTraining() {
+    return suitable.timeOf(model.get());
   }
 
   /** The request to submit. Call it only if the input is valid. */

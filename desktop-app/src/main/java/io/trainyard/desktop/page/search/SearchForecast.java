@@ -15,8 +15,12 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says how long a search will take, from the latest run of its kind on its dataset. */
-record SearchForecast(Translations texts, SearchSpec search, ClusterSnapshot snapshot) {
+/**
+ * Says how long a search will take, from the latest run of its kind on its dataset.
+ *
+ * @param expected what the master expects of one training, in case there is no such run
+ */
+record SearchForecast(Translations texts, SearchSpec search, ClusterSnapshot snapshot, Optional<Duration> expected) {
   String text() {
     String key =
         search.method() == SearchMethod.ASHA ? "search.forecast.most" : "search.forecast.about";
@@ -31,7 +35,7 @@ record SearchForecast(Translations texts, SearchSpec search, ClusterSnapshot sna
   /** If every trial learned to its end, but no longer than the limit. */
   Optional<Duration> time() {
     Optional<Duration> limit = Optional.ofNullable(search.minutes()).map(Duration::ofMinutes);
-    Optional<Duration> all = trial().map(one -> one.multipliedBy(rounds()));
+    Optional<Duration> all = trial().or(() -> expected).map(one -> one.multipliedBy(rounds()));
     return Stream.concat(all.stream(), limit.stream()).min(Comparator.naturalOrder());
   }
 

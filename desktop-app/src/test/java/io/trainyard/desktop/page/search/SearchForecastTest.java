@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.search;
 
+import java.util.Optional;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 class SearchForecastTest {
   private final Translations texts = new Translations(Language.ENGLISH);
-  private final RunView threeMinutes =
+  private Optional<Duration> expected = Optional.empty();
+ private final RunView threeMinutes =
       SampleRuns.run(
           "a",
           RunState.SUCCEEDED,
@@ -50,6 +53,14 @@ class SearchForecastTest {
     assertThat(forecast("mlp", SearchMethod.RANDOM, null)).contains("up to 5 trainings in a row");
   }
 
+  @Test
+  void theExpectationOfTheMasterCountsOnlyUntilThereIsARun() {
+    expected = Optional.of(Duration.ofMinutes(1));
+
+    assertThat(forecast("mlp", SearchMethod.RANDOM, null)).endsWith("about 5 minutes.");
+    assertThat(forecast("cnn", SearchMethod.RANDOM, null)).endsWith("about 15 minutes.");
+  }
+
   private String forecast(String model, SearchMethod method, @Nullable Integer minutes) {
     SearchSpec search =
         new SearchRequest(model, Map.of("dropout", "0..0.5"), 9, minutes, method, null)
@@ -61,7 +72,6 @@ class SearchForecastTest {
             texts,
             search,
             new ClusterSnapshot(
-                view, null, List.of(threeMinutes), DatasetNames.NONE, Instant.EPOCH))
-        .text();
+                view, null, List.of(threeMinutes), DatasetNames.NONE, Instant.EPOCH), expected).text();
   }
 }
