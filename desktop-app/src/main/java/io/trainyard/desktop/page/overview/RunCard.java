@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RunCard extends VBox {
   private static final double CURVE_HEIGHT = 36;
   private static final double FIGURE_WIDTH = 61;
+  private static final double WIDTH_FOR_SPEED = 380;
 
   /** In a narrow card, the encoder is cut off but not the model type. */
   private static final double TYPE_WIDTH = 36;
@@ -69,7 +70,9 @@ final class RunCard extends VBox {
     for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
       keyFigureLabel.setMinWidth(FIGURE_WIDTH);
     }
-    HBox figures = new HBox(8, loss, score, speed, LabelFactory.spacer(), progress);
+    speed.visibleProperty().bind(widthProperty().greaterThan(WIDTH_FOR_SPEED));
+    speed.managedProperty().bind(speed.visibleProperty());
+    HBox figures = new HBox(14, loss, score, speed, LabelFactory.spacer(), progress);
     getChildren().addAll(head, curve, meter, figures);
     HBox.setHgrow(this, Priority.ALWAYS);
     setPrefWidth(320);

@@ -239,7 +239,9 @@ final class NewSearchForm {
     start.setDisable(!form.isValid() || sending || !up);
     ClusterSnapshot snapshot = context.connection().snapshot().get();
     forecast.setText(
-        form.spec().map(spec -> new SearchForecast(texts, spec, snapshot, form.expectedTraining()).text()).orElse(""));
+        form.spec()
+            .map(spec -> new SearchForecast(texts, spec, snapshot, form.expectedTraining()).text())
+            .orElse(""));
   }
 
   private void start() {

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.search;
 
-import java.time.Duration;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -18,6 +17,7 @@ import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

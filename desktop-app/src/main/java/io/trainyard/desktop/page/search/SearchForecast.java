@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param expected what the master expects of one training, in case there is no such run
  */
-record SearchForecast(Translations texts, SearchSpec search, ClusterSnapshot snapshot, Optional<Duration> expected) {
+record SearchForecast(
+    Translations texts, SearchSpec search, ClusterSnapshot snapshot, Optional<Duration> expected) {
   String text() {
     String key =
         search.method() == SearchMethod.ASHA ? "search.forecast.most" : "search.forecast.about";

@@ -50,9 +50,11 @@ final class VariedHyperparameterRows {
     for (VariedHyperparameter row :
         form.varied().subList(rows.getChildren().size(), form.varied().size())) {
       rows.getChildren()
-          .add(new VariedHyperparameterRow(row, searchTexts, () -> form.varied().remove(row))); }
- // The form hears of the change first, when a new row does not exist yet.
- refresh(); }
+          .add(new VariedHyperparameterRow(row, searchTexts, () -> form.varied().remove(row)));
+    }
+    // The form hears of the change first, when a new row does not exist yet.
+    refresh();
+  }
 
   private Optional<String> faultOf(String key) {
     return form.errorOf(key)

@@ -141,7 +141,8 @@ public final class ServicesPage implements Page {
   private void showCluster(ClusterSnapshot snapshot) {
     ServicesViewModel viewModel =
         new ServicesViewModel(texts, snapshot, isLocalCluster() ? status : null, cacheHits);
-    diagram.show(List.of(viewModel.masters(), viewModel.stores(), viewModel.workers()));
+    boolean known = snapshot.cluster() != null || viewModel.localStatus() != null;
+    diagram.show(known ? viewModel.rows() : lastKnownRows());
     showFaults(snapshot.cluster(), viewModel.isAllWell());
     kafka.show(snapshot.kafka());
     diagramCard.note().setText(note(snapshot.cluster()));
@@ -149,6 +150,11 @@ public final class ServicesPage implements Page {
     if (!body.getChildren().equals(cards)) {
       body.getChildren().setAll(cards);
     }
+  }
+
+  private List<List<ServiceSummary>> lastKnownRows() {
+    return new ServicesViewModel(texts, context.connection().snapshot().get(), null, cacheHits)
+        .unknownRows();
   }
 
   private String note(@Nullable ClusterView view) {

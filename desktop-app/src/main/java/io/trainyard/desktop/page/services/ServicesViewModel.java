@@ -86,9 +86,27 @@ record ServicesViewModel(
     return nodes;
   }
 
+  List<List<ServiceSummary>> rows() {
+    return List.of(masters(), stores(), workers());
+  }
+
+  /** The same services without a state, for a cluster that no longer answers. */
+  List<List<ServiceSummary>> unknownRows() {
+    return rows().stream().map(row -> row.stream().map(this::unknown).toList()).toList();
+  }
+
+  private ServiceSummary unknown(ServiceSummary service) {
+    return new ServiceSummary(
+        service.name(),
+        service.address(),
+        StatusTone.NEUTRAL,
+        texts.get("health.unknown"),
+        List.of());
+  }
+
   /** The supervisor may know of a problem before the master does. */
   boolean isAllWell() {
-    return Stream.of(masters(), stores(), workers())
+    return rows().stream()
         .flatMap(List::stream)
         .allMatch(service -> service.tone() == StatusTone.SUCCESS);
   }

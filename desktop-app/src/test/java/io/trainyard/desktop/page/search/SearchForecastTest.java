@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.search;
 
-import java.util.Optional;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
@@ -17,16 +15,18 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class SearchForecastTest {
   private final Translations texts = new Translations(Language.ENGLISH);
   private Optional<Duration> expected = Optional.empty();
- private final RunView threeMinutes =
+  private final RunView threeMinutes =
       SampleRuns.run(
           "a",
           RunState.SUCCEEDED,
@@ -72,6 +72,8 @@ class SearchForecastTest {
             texts,
             search,
             new ClusterSnapshot(
-                view, null, List.of(threeMinutes), DatasetNames.NONE, Instant.EPOCH), expected).text();
+                view, null, List.of(threeMinutes), DatasetNames.NONE, Instant.EPOCH),
+            expected)
+        .text();
   }
 }

@@ -10,6 +10,7 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -172,6 +173,22 @@ class ServicesViewModelTest {
 
     assertThat(model.stores().get(0).facts())
         .containsExactly("einmal neu gestartet", "Exit-Code 3");
+  }
+
+  @Test
+  void theServicesOfASilentClusterAreUnknown() {
+    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
+    ClusterSnapshot last =
+        new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH);
+
+    assertThat(
+            new ServicesViewModel(
+                    new Translations(Language.ENGLISH), last, null, OptionalDouble.empty())
+                .unknownRows()
+                .get(0))
+        .containsExactly(
+            new ServiceSummary("master-1", "", StatusTone.NEUTRAL, "Unknown", List.of()));
   }
 
   /** Name, tone and word of each store, while the master reports this state of Cassandra. */
