@@ -28,8 +28,8 @@ class Recordings(NamedTuple):
 
 def read(file: Path) -> Recordings:
     """Reads a .ts file without time stamps and gaps."""
-    lines = file.read_text(encoding="utf-8").split("@data")[1].split()
-    cells = [line.split(":") for line in lines]
+    lines = file.read_text(encoding="utf-8").split("@data")[1].strip().splitlines()
+    cells = [line.strip().split(":") for line in lines]
     values = [numpy.array([part.split(",") for part in row[:-1]], dtype=float) for row in cells]
     return Recordings(values, [row[-1] for row in cells])
 
