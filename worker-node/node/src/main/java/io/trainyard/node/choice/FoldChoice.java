@@ -6,11 +6,13 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Decides whether a run on a dataset gets folds, and checks those that a user asks for. */
@@ -41,6 +43,13 @@ record FoldChoice(TrainingData data) {
         Math.min(USUAL_FOLDS, Math.min(data.manifest().maxFolds(), FoldLearner.mostFolds(layout)));
     boolean held = data.view().items() * layout.itemShape().size() <= MOST_NUMBERS;
     return folds < 2 || !held ? chosen : with(chosen, folds);
+  }
+
+  /** The same for the defaults of a model type that the user has named. */
+  Hyperparameters addTo(
+      ModelType model, Hyperparameters usual, GivenSettings given, Hyperparameters effective) {
+    return addTo(new Recommendation(model, usual, ChoiceSentence.join(List.of())), given, effective)
+        .hyperparameters();
   }
 
   private static Recommendation with(Recommendation chosen, long folds) {

@@ -23,6 +23,9 @@ final class ModelSuitability {
     try {
       Hyperparameters defaults = dataset.defaults(model);
       dataset.checkTrainable(model, defaults);
+      if (dataset.hasRecordings()) {
+        defaults = new FoldChoice(dataset).addTo(model, defaults, GivenSettings.NONE, defaults);
+      }
       return new ModelDefaultsView(model, defaults, null);
     } catch (UnsupportedShapeException e) {
       return new ModelDefaultsView(model, null, e.problem().detail(), e.codedReason());

@@ -62,10 +62,8 @@ public record RunSettings(ClusterMeans cluster) {
   private static RunSpec withFolds(
       ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
     Hyperparameters usual = defaults(model, given, data);
-    Recommendation wanted = new Recommendation(model, usual, ChoiceSentence.join(List.of()));
     Hyperparameters effective = request.toSpec(model, usual).hyperparameters();
-    return request.toSpec(
-        model, new FoldChoice(data).addTo(wanted, given, effective).hyperparameters());
+    return request.toSpec(model, new FoldChoice(data).addTo(model, usual, given, effective));
   }
 
   private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
