@@ -10,17 +10,19 @@ import java.util.Map;
  * measurements.
  */
 final class RecordingDefaults {
+  /** A run has the epochs of its type, or fewer if they reach the iterations of its type. */
   private static final int FEWEST_EPOCHS = 10;
-  private static final int MOST_EPOCHS = 200;
 
   private static final int HEAD_BATCH = 32;
-  private static final int HEAD_ITERATIONS = 200;
+  private static final int HEAD_EPOCHS = 100;
+  private static final int HEAD_ITERATIONS = 1000;
   private static final double HEAD_RATE = 0.001;
   private static final double HEAD_DECAY = 0.001;
   private static final int FEWEST_UNITS = 32;
   private static final int MOST_UNITS = 256;
 
   private static final int LSTM_BATCH = 16;
+  private static final int LSTM_EPOCHS = 200;
   private static final int LSTM_ITERATIONS = 600;
   private static final double LSTM_RATE = 0.003;
   private static final int LSTM_UNITS = 64;
@@ -41,7 +43,8 @@ final class RecordingDefaults {
     int batch = (int) Math.min(head ? HEAD_BATCH : LSTM_BATCH, Long.highestOneBit(items));
     double enough = (head ? HEAD_ITERATIONS : LSTM_ITERATIONS) / Math.ceil((double) items / batch);
     return new Hyperparameters(
-        (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, Math.ceil(enough))),
+        (int)
+            Math.max(FEWEST_EPOCHS, Math.min(head ? HEAD_EPOCHS : LSTM_EPOCHS, Math.ceil(enough))),
         batch,
         head ? HEAD_RATE : LSTM_RATE,
         model.defaults.seed(),

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Random} are specified, so every Java draws the same kernels.
  */
 record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
-  static final int KERNELS = 32;
+  static final int KERNELS = 64;
   static final int LENGTH = 9;
   static final int FEATURES_OF_KERNEL = 4;
 

@@ -187,10 +187,10 @@ class RecordingModelsTest {
 
     double[] sums = new double[4];
     for (int i = 0; i < embedding.length; i++) {
-      sums[i / 32 % 4] += embedding[i] * (i % 7 - 3);
+      sums[i / 64 % 4] += embedding[i] * (i % 7 - 3);
     }
 
-    assertThat(sums).containsExactly(new double[] {-4.27, -7.96, 14.22, -14.47}, within(0.1));
+    assertThat(sums).containsExactly(new double[] {0.39, -11.15, -36.9, -8.56}, within(0.1));
   }
 
   private void assertProgramAnswers(ModelType type, String libraries, String... arguments)
