@@ -53,7 +53,8 @@ class WayThroughIT {
       photo(folder.resolve("toys/brick/" + i + ".png"), /* round= */ false);
     }
 
-    trainAndTry(folder.resolve("toys"), "One of 2 classes: ball, brick.", "15 items");
+    window.drop(".top-bar", folder.resolve("toys"));
+    trainAndTry("One of 2 classes: ball, brick.", "15 items");
     window.drop("#try-pane", photo(folder.resolve("new.png"), /* round= */ false));
 
     awaitAnswer(answer -> assertThat(answer).endsWith("brick"));
@@ -61,14 +62,21 @@ class WayThroughIT {
 
   @Test
   void fromATableWithAPrice() throws IOException {
-    StringBuilder table = new StringBuilder("area,floor,price\n");
+    StringBuilder table = new StringBuilder("area,floor,lift,price\n");
     for (int i = 0; i < 200; i++) {
       int area = 30 + random.nextInt(120);
       table.append(
-          area + "," + random.nextInt(6) + "," + (3000 * area + random.nextInt(9000)) + "\n");
+          area
+              + ","
+              + random.nextInt(6)
+              + (random.nextBoolean() ? ",yes," : ",no,")
+              + (3000 * area + random.nextInt(9000))
+              + "\n");
     }
 
-    trainAndTry(Files.writeString(folder.resolve("flats.csv"), table), "A number from", "floor");
+    window.drop(".top-bar", Files.writeString(folder.resolve("flats.csv"), table));
+    window.click("#predict-price");
+    trainAndTry("A number from", "floor");
     window.type("130");
 
     awaitAnswer(
@@ -89,10 +97,8 @@ class WayThroughIT {
           "You have charged my credit card twice for the invoice %d,billing\n".formatted(i));
     }
 
-    trainAndTry(
-        Files.writeString(folder.resolve("tickets.csv"), table),
-        "One of 2 classes",
-        "The parcel with my order 0");
+    window.drop(".top-bar", Files.writeString(folder.resolve("tickets.csv"), table));
+    trainAndTry("One of 2 classes", "The parcel with my order 0");
     window.type("When will the parcel arrive?");
     awaitAnswer(answer -> assertThat(answer).isEqualTo("topic: shipping"));
     window.type("My card was charged too much");
@@ -100,8 +106,7 @@ class WayThroughIT {
     awaitAnswer(answer -> assertThat(answer).isEqualTo("topic: billing"));
   }
 
-  private void trainAndTry(Path data, String... understood) {
-    window.drop(".top-bar", data);
+  private void trainAndTry(String... understood) {
     window.awaitTexts(List.of("What do you want to predict?", "Recommended: ", "minute"));
     assertThat(window.page()).contains(understood);
     window.click("#train");

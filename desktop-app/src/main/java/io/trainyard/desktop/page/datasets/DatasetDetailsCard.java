@@ -119,7 +119,9 @@ final class DatasetDetailsCard {
     add(List.of(texts.get("datasets.classHint", failed.name())));
     FlowPane columns = new FlowPane(8, 8);
     for (String column : failed.classColumns()) {
-      columns.getChildren().add(Buttons.of(column, () -> viewModel.selectClass(failed, column)));
+      Button choice = Buttons.of(column, () -> viewModel.selectClass(failed, column));
+      choice.setId("predict-" + column);
+      columns.getChildren().add(choice);
     }
     columns.setId("class-columns");
     VBox.setMargin(columns, new Insets(8, 0, 0, 0));

@@ -108,7 +108,11 @@ final class ModelTypeCard extends VBox {
     int epochs = Hyperparameters.defaultsOf(type).epochs();
     purpose =
         type.help(language)
-            + (measured ? " " + texts.get("training.accuracy", type.mnistAccuracy(), epochs) : "");
+            + (measured
+                ? " "
+                    + texts.get(
+                        "training.accuracy", texts.formats().percent(type.mnistAccuracy()), epochs)
+                : "");
     size.setText(measured ? texts.get("training.size", type.mnistParameters()) : layers);
   }
 
