@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.run;
 
+import javafx.scene.layout.VBox;
+import javafx.geometry.Pos;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.ContinueFields;
 import io.trainyard.desktop.control.SettingCheck.Fault;
@@ -47,7 +49,7 @@ final class RunConfirmations {
     List<Node> nodes =
         new ArrayList<>(ConfirmationBar.field(texts.get("run.steer.rate"), fields.rate()));
     nodes.addAll(ConfirmationBar.field(texts.get("run.steer.epochs"), fields.epochs()));
-    nodes.addAll(List.of(fields.hint(), fields.anyway()));
+    nodes.add(warning(fields));
     Button yes = new Button(texts.get("run.steer.yes"));
     yes.getStyleClass().add("primary");
     yes.disableProperty().bind(fields.unusable());
@@ -60,7 +62,13 @@ final class RunConfirmations {
         });
   }
 
-  void continueRun() {
+  private static Node warning(SteeringFields fields) {
+ VBox warning = new VBox(4, fields.hint(), fields.anyway());
+ warning.setAlignment(Pos.CENTER_LEFT);
+ return warning;
+ }
+
+ void continueRun() {
     RunView run = viewModel.run().get();
     if (run == null) {
       return;
