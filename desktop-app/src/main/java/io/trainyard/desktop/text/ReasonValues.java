@@ -41,11 +41,19 @@ record ReasonValues(Translations texts) {
     } else if (!values.isEmpty() && WITH_NOTE.contains(reason.code())) {
       int last = values.size() - 1;
       values.set(last, new ImportNoteTexts(texts).ofFault(values.get(last).toString()));
-    } else if (values.size() == 2 && reason.code().equals(ReasonCode.DIVERGED.name())) {
-      // No network was kept; the text needs a number to choose its remedy.
-      values.add(0);
+    } else if (values.size() >= 2 && reason.code().equals(ReasonCode.DIVERGED.name())) {
+      values.set(0, loss(values.get(0).toString()));
+      if (values.size() == 2) {
+        // No network was kept; the text needs a number to choose its remedy.
+        values.add(0);
+      }
     }
     return values.toArray();
+  }
+
+  /** A loss arrives as a text with all its digits, or as a word such as NaN. */
+  private String loss(String text) {
+    return text.matches("\\d+\\.\\d+(E\\d)?") ? texts.formats().loss(Double.parseDouble(text)) : text;
   }
 
   /** Replaces the key by the name, and adds the allowed values. */

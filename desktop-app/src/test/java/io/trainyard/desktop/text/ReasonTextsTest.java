@@ -71,6 +71,13 @@ class ReasonTextsTest {
   }
 
   @Test
+  void roundsTheLossOfADivergedRun() {
+    RunView run = cancelled(CodedReason.of(ReasonCode.DIVERGED, "6.578814551411559", 130));
+
+    assertThat(ReasonTexts.of(GERMAN, run)).contains("Verlust 6,579;");
+  }
+
+  @Test
   void promisesTheBestNetworkOfADivergedRunOnlyIfItWasKept() {
     RunView nothing = cancelled(CodedReason.of(ReasonCode.DIVERGED, "NaN", 130));
     RunView kept = cancelled(CodedReason.of(ReasonCode.DIVERGED, "NaN", 130, 100));

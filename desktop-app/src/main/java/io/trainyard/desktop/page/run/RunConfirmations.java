@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.run;
 
-import javafx.scene.layout.VBox;
-import javafx.geometry.Pos;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.ContinueFields;
 import io.trainyard.desktop.control.SettingCheck.Fault;
@@ -10,9 +8,11 @@ import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for confirmation or input before actions on a run. Use it on the JavaFX thread. */
@@ -63,12 +63,12 @@ final class RunConfirmations {
   }
 
   private static Node warning(SteeringFields fields) {
- VBox warning = new VBox(4, fields.hint(), fields.anyway());
- warning.setAlignment(Pos.CENTER_LEFT);
- return warning;
- }
+    VBox warning = new VBox(4, fields.hint(), fields.anyway());
+    warning.setAlignment(Pos.CENTER_LEFT);
+    return warning;
+  }
 
- void continueRun() {
+  void continueRun() {
     RunView run = viewModel.run().get();
     if (run == null) {
       return;

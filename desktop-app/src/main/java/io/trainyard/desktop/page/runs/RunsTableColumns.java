@@ -32,7 +32,7 @@ final class RunsTableColumns {
   static final String CURVES = "curves";
 
   static final String NAME = "run";
-  static final double NAME_WIDTH = 176;
+  static final double NAME_WIDTH = 160;
 
   /** Enough for each state in each language. */
   private static final double STATE_WIDTH = 126;
@@ -71,7 +71,7 @@ final class RunsTableColumns {
     columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
-    columns.add(common("model", 148, RunTexts::model, ""));
+    columns.add(common("model", 136, RunTexts::model, ""));
     columns.add(common("dataset", 124, this::dataset, ""));
     columns.add(hidden(testLoss()));
     columns.add(
