@@ -53,7 +53,9 @@ record ReasonValues(Translations texts) {
 
   /** A loss arrives as a text with all its digits, or as a word such as NaN. */
   private String loss(String text) {
-    return text.matches("\\d+\\.\\d+(E\\d)?") ? texts.formats().loss(Double.parseDouble(text)) : text;
+    return text.matches("\\d+\\.\\d+(E\\d)?")
+        ? texts.formats().loss(Double.parseDouble(text))
+        : text;
   }
 
   /** Replaces the key by the name, and adds the allowed values. */

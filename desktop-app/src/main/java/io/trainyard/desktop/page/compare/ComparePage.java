@@ -42,6 +42,7 @@ import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 public final class ComparePage implements SelectedRunsPage {
   private static final double MAX_NAME_WIDTH = 220;
   private static final int MAX_OFFERED = 25;
+  private static final double WIDTH_FOR_SMOOTHING = 350;
 
   private final PageContext context;
   private final Translations texts;
@@ -82,10 +83,10 @@ public final class ComparePage implements SelectedRunsPage {
     hint.setWrapText(true);
     tableScroll.setFitToWidth(true);
     tableScroll.getStyleClass().add("facts-pane");
-    PanelCard score = card(curves.score());
-    score.tools(factory.smoothing(score, 0));
-    HBox charts =
-        new HBox(card(curves.loss()).tools(factory.buttons().toArray(Node[]::new)), score);
+    PanelCard loss = card(curves.loss());
+    Stream<Node> smoothing = Stream.of(factory.smoothing(loss, WIDTH_FOR_SMOOTHING));
+    loss.tools(Stream.concat(smoothing, factory.buttons().stream()).toArray(Node[]::new));
+    HBox charts = new HBox(loss, card(curves.score()));
     charts.getStyleClass().add("run-columns");
     charts.setPrefHeight(440);
     charts.setMinHeight(200);
