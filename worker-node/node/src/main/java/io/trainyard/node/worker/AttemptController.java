@@ -99,7 +99,7 @@ final class AttemptController implements TrainingSessionListener {
       return;
     }
     stopReason = reason;
-    log(Level.INFO, "stopping: " + reason.reasonCode());
+    log(Level.INFO, "stopping, because " + reason.words());
     switch (reason) {
       case PAUSE -> session.saveAndStop();
       case SHUTDOWN -> {

@@ -20,4 +20,14 @@ enum StopReason {
   String reasonCode() {
     return reasonCode;
   }
+
+  /** The reason for the log of the run. */
+  String words() {
+    return switch (this) {
+      case PAUSE -> "the run is paused";
+      case SHUTDOWN -> "its worker shuts down";
+      case CANCEL -> "the run is cancelled";
+      case SUPERSEDED -> "the run no longer belongs to this worker";
+    };
+  }
 }
