@@ -27,6 +27,9 @@ final class Survey implements TrackSink {
   /** If more than one track in so many changes its label, they are logs. */
   private static final int RARE = 10;
 
+  /** Among more tracks, a single one that changes its label has a mistake. */
+  private static final int FEW_TRACKS = 6;
+
   private static final int MIN_WINDOW = 16;
   private static final int MAX_WINDOW = 128;
   private static final int NUMBER_WINDOW = 64;
@@ -123,7 +126,9 @@ final class Survey implements TrackSink {
         Math.min(SeriesPreparation.MAX_STEPS, SeriesPreparation.MAX_VALUES / channels.size());
     int run = usualRun(sortedRuns);
     boolean log =
-        options.series().window() != null || source.form() == Form.LOG || RARE * changing > tracks;
+        options.series().window() != null
+            || source.form() == Form.LOG
+            || (RARE * changing > tracks && (changing > 1 || tracks < FEW_TRACKS));
     Windows windows = log ? windows(file, numbers.isPresent(), run, limit) : null;
     return new Plan(
         new SeriesSource(

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.RawRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
@@ -66,10 +67,21 @@ final class WideRows {
     }
     try (RawRows rows = new RawRows(table.text(), table.layout(), table.layout().header())) {
       Row row = new Row();
-      for (long number = 1; rows.read(row); number++) {
-        sink.add(track(row, number));
+      for (long number = 1; rows.read(row); ) {
+        String first = row.cell(0).toString();
+        if (DataRows.isTotal(first) && !startsData(first)) {
+          sink.note(ImportNote.LINE_SKIPPED.sentence());
+        } else {
+          sink.add(track(row, number++));
+        }
       }
     }
+  }
+
+  /** A word such as total can also be a class. The profile has not seen the lines of totals. */
+  private boolean startsData(String first) {
+    TableColumn label = roles.label();
+    return label != null && label.index() == 0 && label.words().names().contains(first);
   }
 
   private Track track(Row row, long number) {

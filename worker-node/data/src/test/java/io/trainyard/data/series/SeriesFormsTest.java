@@ -126,6 +126,17 @@ class SeriesFormsTest extends SeriesFixture {
   }
 
   @Test
+  void oneStrayLabelOrALineOfTotalsDoesNotChangeTheForm() throws IOException {
+    ParsedDataset stray = read(longTable(8, 20).replaceFirst("run\n", "rum\n"));
+    String rows = lines(12, r -> label(r) + "," + row(r, 20)) + "Total," + row(66, 20) + "\n";
+
+    assertThat(stray.firstFaults())
+        .extracting(DatasetFault::words)
+        .containsExactly("data.csv line 2 begins a recording with several labels");
+    assertThat(read(rows, "as=series").balance().names()).containsExactly("run", "walk");
+  }
+
+  @Test
   void aLabelThatIsANumberStaysOne() throws IOException {
     ParsedDataset dataset =
         read("id,time,x,y,target\n" + join("", 30, r -> steps(r + ",", r, 20, "," + r * 1.5)));
