@@ -9,6 +9,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.FormField;
+import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -102,6 +103,7 @@ final class PredictTokensView extends VBox {
     pane.getButtonTypes()
         .add(new ButtonType(texts.get("models.token.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
     dialog.show();
+    KeyboardFocus.moveInto(pane.getContent());
   }
 
   private static boolean confirm(Translations texts, Node owner, TokenView token) {

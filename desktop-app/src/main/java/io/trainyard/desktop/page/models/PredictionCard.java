@@ -75,7 +75,7 @@ final class PredictionCard extends VBox {
       head.getChildren().add(Buttons.icon(Material2AL.CLOSE, texts.get("models.askNoMore"), close));
     }
     head.getStyleClass().add("card-head");
-    this.retry = Buttons.of(texts.get("models.retry"), this::loadDetailsAgain);
+    this.retry = Buttons.of(texts.get("models.retry"), this::tryAgain);
     retry.managedProperty().bind(retry.visibleProperty());
     this.remarks = new PredictionRemarks(texts);
     this.body = new VBox(6, answer, hint, retry, remarks, bars, similar);
@@ -205,7 +205,7 @@ final class PredictionCard extends VBox {
             : Optional.empty();
     hint.setText(
         failure.map(DetailsFailure::failure).map(this::happened).orElseGet(() -> hintText(state)));
-    retry.setVisible(failure.isPresent());
+    retry.setVisible(failure.isPresent() || state instanceof PredictionState.Failed);
     hint.getStyleClass().remove("wrong");
     if (failure.isPresent()
         || state instanceof PredictionState.Failed
@@ -214,8 +214,11 @@ final class PredictionCard extends VBox {
     }
   }
 
-  private void loadDetailsAgain() {
-    prediction.detailsFailure().get().ifPresent(failure -> failure.retry().run());
+  private void tryAgain() {
+    prediction
+        .detailsFailure()
+        .get()
+        .ifPresentOrElse(failure -> failure.retry().run(), prediction::askAgain);
   }
 
   private String hintText(PredictionState state) {

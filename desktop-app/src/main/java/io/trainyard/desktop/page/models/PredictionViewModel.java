@@ -119,7 +119,13 @@ final class PredictionViewModel {
     if (before.learning() && !now.learning() && details.get().isPresent()) {
       loadDetails(() -> {});
     }
-    if (further && question != null) {
+    if (further) {
+      askAgain();
+    }
+  }
+
+  void askAgain() {
+    if (question != null) {
       ask(question);
     }
   }

@@ -38,6 +38,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
   private List<Path> files = List.of();
+  private boolean filesWait;
 
   /** Creates the pane without a model. */
   public TryPane(PageContext context) {
@@ -96,6 +97,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   /** Answers files and folders, as soon as the model has said what it takes. */
   public void open(List<Path> given) {
     files = List.copyOf(given);
+    filesWait = true;
     tried.leading().ifPresent(this::answerFiles);
   }
 
@@ -129,6 +131,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   }
 
   private void answerFiles(PredictionViewModel model) {
+    filesWait = false;
     ModelDetails details = model.details().get().orElseThrow();
     if (details.kind().isPicture() && files.size() == 1 && PictureInput.canShow(files.get(0))) {
       showPicture(files.get(0));
@@ -155,7 +158,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     if (inputs.isPresent()) {
       ModelDetails now = inputs.get();
       if (shownInputs == null || !shownInputs.takesSameInputs(now)) {
-        files = shownInputs == null ? files : List.of();
+        files = filesWait ? files : List.of();
         pictureInput.reset(now.kind() == InputKind.DRAWING);
         now.table().ifPresent(rowForm::show);
       } else {

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.event.ActionEvent;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
@@ -91,6 +92,19 @@ class TryPaneTest {
   }
 
   @Test
+  void asksAgainAfterAFailure() throws Exception {
+    api.down = true;
+    TryPane pane = ready(FakeModelApi.tableDetails("run"), Language.ENGLISH);
+    Button retry = (Button) pane.lookup(".prediction-body .button");
+    assertThat(retry.isVisible()).isTrue();
+    api.down = false;
+
+    assertThat(after(pane, retry::fire))
+        .contains("survived: 7")
+        .doesNotContain("No master answers.");
+  }
+
+  @Test
   void answersAWholeTableAndDeletesTheAnswersWhenClosed() throws Exception {
     TryPane pane = ready(FakeModelApi.tableDetails("run"), Language.ENGLISH);
     Path table = Files.writeString(folder.resolve("new.csv"), "name,age\nAnn,22\n");
@@ -131,9 +145,14 @@ class TryPaneTest {
 
   @Test
   void answersAPictureThatWasDroppedBeforeTheModelWasLoaded() throws Exception {
-    api.details.put("run", photos());
     Path picture = picture("cat-9.png");
-    TryPane pane = WindowThread.get(() -> pane(Language.ENGLISH));
+    TryPane pane = ready(FakeModelApi.tableDetails("run"), Language.ENGLISH);
+    api.details.put("next", photos());
+    WindowThread.get(
+        () -> {
+          pane.show(FakeModelApi.learning("next", ModelType.CNN, 1, 10L));
+          return pane;
+        });
 
     assertThat(after(pane, () -> pane.open(List.of(picture)))).contains("cat-9.png");
     assertThat(((Label) pane.lookup(".answer")).getText()).isEqualTo("7");
