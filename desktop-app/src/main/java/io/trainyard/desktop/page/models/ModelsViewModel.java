@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -82,7 +83,18 @@ final class ModelsViewModel {
   void clusterChanged(ClusterSnapshot snapshot) {
     runs = snapshot.runs();
     datasets = snapshot.datasets();
-    updateRows();
+    if (rows.stream().anyMatch(this::awaitsItsModel)) {
+      // Until the list has the model, its row would vanish and lose the selection.
+      refresh();
+    } else {
+      updateRows();
+    }
+  }
+
+  private boolean awaitsItsModel(ModelRow row) {
+    return row.learning()
+        && runs.stream()
+            .anyMatch(run -> run.runId().equals(row.runId()) && run.state() == RunState.SUCCEEDED);
   }
 
   /** Reloads the models, unless a reload is already running. */

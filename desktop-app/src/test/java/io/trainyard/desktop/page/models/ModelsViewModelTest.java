@@ -6,8 +6,10 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +46,21 @@ class ModelsViewModelTest {
     models.clusterChanged(snapshot(List.of(FakeModelApi.learning("live1", ModelType.CNN, 1, 5L))));
 
     assertThat(asked()).containsExactly("a");
+  }
+
+  @Test
+  void keepsARunSelectedWhenItsModelArrives() {
+    finished("a");
+    RunView succeeded = SampleRuns.run("live", RunState.SUCCEEDED);
+    String run = succeeded.runId();
+    models.clusterChanged(snapshot(List.of(FakeModelApi.learning(run, ModelType.MLP, 1, 5L))));
+    models.select(List.of(run));
+
+    models.clusterChanged(snapshot(List.of(succeeded)));
+    finished(run);
+
+    assertThat(asked()).containsExactly(run);
+    assertThat(models.onlySelected().orElseThrow().learning()).isFalse();
   }
 
   @Test
