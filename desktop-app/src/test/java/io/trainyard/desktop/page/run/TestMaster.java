@@ -71,6 +71,8 @@ public final class TestMaster implements AutoCloseable {
         exchange -> {
           exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
           exchange.sendResponseHeaders(200, 0);
+          // The server of Java 25 sends the headers only with the first flush.
+          exchange.getResponseBody().flush();
           open.add(exchange);
         });
     return open;

@@ -220,6 +220,8 @@ class EventStreamTest {
     remember(exchange);
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     exchange.sendResponseHeaders(200, 0);
+    // The server of Java 25 sends the headers only with the first flush.
+    exchange.getResponseBody().flush();
   }
 
   private void remember(HttpExchange exchange) {
