@@ -26,7 +26,7 @@ import javafx.scene.shape.Rectangle;
 public final class DatasetSamplesView {
   private static final double NAME_WIDTH = 110;
   private static final double TILE_HEIGHT = 56;
-  private static final double RECORDING_WIDTH = 132;
+  private static final double RECORDING_WIDTH = 120;
   private static final double GAP = 6;
   private static final int MAX_IN_CLASS = 10;
 
