@@ -103,7 +103,7 @@ public final class DatasetsPage implements Page {
   }
 
   private void bind() {
-    refreshTimer.getKeyFrames().add(new KeyFrame(REFRESH_INTERVAL, event -> viewModel.refresh()));
+    refreshTimer.getKeyFrames().add(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
     refreshTimer.setCycleCount(Timeline.INDEFINITE);
     viewModel
         .selected()
@@ -124,6 +124,11 @@ public final class DatasetsPage implements Page {
                     String.valueOf(
                         now.stream().filter(DatasetEntry.Stored.class::isInstance).count())));
     showSelected();
+  }
+
+  private void refresh() {
+    viewModel.refresh();
+    trainBar.refresh();
   }
 
   private void showSelected() {

@@ -108,7 +108,17 @@ final class TrainBar extends VBox {
                     id, progress -> context.connection().client().datasets().defaults(id))
                 .onSuccess(defaults -> ifAsked(content, () -> showRecommended(defaults)))
                 // Training needs no recommendation, and reports what is wrong.
-                .onFailure(failure -> ifAsked(content, () -> showUnknown("datasets.chosenLater"))));
+                .onFailure(failure -> ifAsked(content, this::failed)));
+  }
+
+  private void failed() {
+    askedFor = null;
+    showUnknown("datasets.chosenLater");
+  }
+
+  /** Asks again if the last request has failed, as it may while the master is busy. */
+  void refresh() {
+    show(entry);
   }
 
   private void ifAsked(Object content, Runnable show) {

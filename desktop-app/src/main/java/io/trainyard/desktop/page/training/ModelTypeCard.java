@@ -111,7 +111,9 @@ final class ModelTypeCard extends VBox {
             + (measured
                 ? " "
                     + texts.get(
-                        "training.accuracy", texts.formats().percent(type.mnistAccuracy()).replace(' ', '\u00a0'), epochs)
+                        "training.accuracy",
+                        texts.formats().percent(type.mnistAccuracy()).replace(' ', '\u00a0'),
+                        epochs)
                 : "");
     size.setText(measured ? texts.get("training.size", type.mnistParameters()) : layers);
   }

@@ -194,8 +194,9 @@ public final class NewTrainingPage implements Page {
         new TrainingForecast(
             texts, form, context.connection().snapshot().get(), dataset.chosen().orElse(null));
     // The selected model has its own settings, and perhaps the speed of an earlier run.
-Optional.ofNullable(cards.get(form.model().get())).ifPresent(card -> card.showTime(forecast.estimatedTime()));
-dataset.showFacts();
+    Optional.ofNullable(cards.get(form.model().get()))
+        .ifPresent(card -> card.showTime(forecast.estimatedTime()));
+    dataset.showFacts();
     showHints(forecast);
     more.refresh(form.model().get());
     showSteps(forecast);
