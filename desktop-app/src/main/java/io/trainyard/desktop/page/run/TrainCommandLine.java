@@ -47,6 +47,10 @@ final class TrainCommandLine {
     if (TabularRecipe.isUsedBy(run.hyperparameters()) && FOLLOW_RECIPE.contains(one)) {
       return true;
     }
+    if (one.equals(HyperparameterCatalog.FOLDS)) {
+      // Recordings get a schedule and folds, also with a model type.
+      return run.hyperparameters().additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
+    }
     return FOLLOW_DATASET.contains(one)
         && one.defaultOf(run.model()).isPresent()
         && (Encoder.of(run.hyperparameters()).isPresent()

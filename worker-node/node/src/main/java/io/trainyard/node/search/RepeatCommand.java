@@ -41,7 +41,13 @@ final class RepeatCommand {
         Encoder.of(settings).isPresent()
             && known.defaultOf(ModelType.MLP).isPresent()
             && known.group() != HyperparameterDefinition.Group.AUGMENTATION;
+    // Recordings get a schedule and folds, also with a model type; a single network has to be
+    // named.
+    boolean oneFold =
+        known.equals(HyperparameterCatalog.FOLDS)
+            && settings.additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
     return ofHead
+        || oneFold
         || !HyperparameterCatalog.additional().contains(known)
         || settings.additional().containsKey(known.key());
   }
