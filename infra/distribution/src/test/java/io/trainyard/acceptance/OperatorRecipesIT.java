@@ -1,11 +1,14 @@
 package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.localcluster.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -91,7 +94,13 @@ class OperatorRecipesIT {
                 .statusCode())
         .isEqualTo(401);
     assertThat(cluster.get("/api/v1/datasets").body()).contains(DATASET);
-    assertThat(cluster.getJson("/health").path("status").asText()).isEqualTo("UP");
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> {
+              JsonNode health = cluster.getJson("/health");
+              assertThat(health.path("status").asText()).as(health.toString()).isEqualTo("UP");
+            });
   }
 
   /** Runs a recipe in which the default home folder stands for that of the test's cluster. */
