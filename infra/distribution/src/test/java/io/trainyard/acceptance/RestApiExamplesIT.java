@@ -20,12 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the examples of docs/rest-api.md in curl and Python, with the address and token of the test
- * cluster.
+ * Runs the examples of docs/rest-api.md in curl, with the address and token of the test cluster.
  */
 @Tag("long")
 class RestApiExamplesIT {
-  private static final Pattern BLOCK = Pattern.compile("```(sh|python)\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern BLOCK = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
   private static final Path PAGE = Path.of("../../docs/rest-api.md");
 
   @TestFactory
@@ -36,33 +35,21 @@ class RestApiExamplesIT {
         "skipped: set TRAINYARD_MNIST_DIR to a folder with the four MNIST files");
     List<MatchResult> examples = BLOCK.matcher(Files.readString(PAGE)).results().toList();
     assertThat(examples).hasSizeGreaterThan(5);
-    assertThat(examples).extracting(example -> example.group(1)).contains("python");
     return examples.stream()
         .map(
             example ->
-                DynamicTest.dynamicTest(
-                    example.group(2).strip(), () -> run(example.group(1), example.group(2))));
+                DynamicTest.dynamicTest(example.group(1).strip(), () -> run(example.group(1))));
   }
 
-  private static void run(String language, String script) throws IOException {
+  private static void run(String script) throws IOException {
     TestCluster cluster = TestCluster.shared();
     String adapted =
         script
             .replace("http://127.0.0.1:5000", cluster.master().toString())
             .replace("$HOME/.trainyard", cluster.home().toString());
-    ShellCommand.Result result =
-        language.equals("python")
-            ? runPython(cluster, adapted)
-            : cluster.shell("set -e\n" + adapted);
+    ShellCommand.Result result = cluster.shell("set -e\n" + adapted);
     assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
     assertThat(result.out()).isNotBlank();
-  }
-
-  private static ShellCommand.Result runPython(TestCluster cluster, String program)
-      throws IOException {
-    assumeTrue(isOnPath("python3"), "skipped: there is no python3 on the PATH");
-    Path file = Files.writeString(cluster.home().resolve("example.py"), program);
-    return cluster.shell("python3 " + file);
   }
 
   /** The examples do not wait for the runs that they start. */

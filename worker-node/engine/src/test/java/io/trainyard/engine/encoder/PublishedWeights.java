@@ -35,6 +35,14 @@ public final class PublishedWeights implements WeightsSource {
     return (Files.isExecutable(python) ? python : missing(reason)).toString();
   }
 
+  /** The packages for Node.js that the programs of exports name. */
+  public static Path nodeModules() {
+    Path modules = CACHE.resolve("onnx-node/node_modules");
+    return Files.isDirectory(modules)
+        ? modules
+        : missing("needs " + modules + ", which .ci/run installs");
+  }
+
   @Override
   public Path path(WeightsFile file) throws IOException {
     Path cached = CACHE.resolve("weights").resolve(file.sha256());

@@ -3,6 +3,7 @@ package io.trainyard.engine.onnx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.engine.encoder.PublishedWeights;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.File;
 import java.io.IOException;
@@ -69,6 +70,20 @@ final class ExampleRuns {
     return new String(run(folder, command), StandardCharsets.ISO_8859_1)
         .lines()
         .reduce("", (a, b) -> b);
+  }
+
+  /** Runs classify.py and classify.mjs, and returns what each prints. */
+  static List<String> pythonAndNode(Path folder, List<String> arguments) throws Exception {
+    Files.createSymbolicLink(folder.resolve("node_modules"), PublishedWeights.nodeModules());
+    List<String> printed = new ArrayList<>();
+    for (List<String> program :
+        List.of(
+            List.of(PublishedWeights.python(), "classify.py"), List.of("node", "classify.mjs"))) {
+      List<String> command = new ArrayList<>(program);
+      command.addAll(arguments);
+      printed.add(new String(run(folder, command), StandardCharsets.UTF_8).strip());
+    }
+    return printed;
   }
 
   static byte[] run(Path folder, List<String> command) throws Exception {

@@ -18,7 +18,6 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
-import io.trainyard.engine.encoder.PublishedWeights;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -35,7 +34,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -184,12 +182,10 @@ class NumberModelTest {
 
   @Test
   @Tag("long")
-  void theProgramInPythonPrintsTheSameNumbers(@TempDir Path folder) throws Exception {
+  void theProgramsInPythonAndNodePrintTheSameNumbers(@TempDir Path folder) throws Exception {
     exportTo(folder);
 
-    byte[] printed = ExampleRuns.run(folder, List.of(PublishedWeights.python(), "classify.py"));
-
-    assertPrinted(new String(printed, StandardCharsets.UTF_8));
+    ExampleRuns.pythonAndNode(folder, List.of()).forEach(this::assertPrinted);
   }
 
   @Test

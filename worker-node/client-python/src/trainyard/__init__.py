@@ -1,0 +1,24 @@
+"""Train models on a Trainyard cluster, and predict with them.
+
+>>> model = trainyard.connect().train(frame, label="price")
+>>> model.predict(new_rows)
+"""
+
+from .cluster import Cluster, connect
+from .errors import DataWarning, RunFailedError, TrainyardError
+from .estimate import Estimate
+from .model import Model
+from .run import Run
+from .search import Search
+
+__all__ = [
+    "Cluster",
+    "DataWarning",
+    "Estimate",
+    "Model",
+    "Run",
+    "RunFailedError",
+    "Search",
+    "TrainyardError",
+    "connect",
+]

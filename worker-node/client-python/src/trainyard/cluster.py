@@ -1,0 +1,122 @@
+"""The connection to a cluster."""
+
+from collections.abc import Mapping
+from typing import Any
+
+import pandas as pd
+
+from . import frames, local, uploads
+from .errors import TrainyardError
+from .model import Model
+from .rest import Json, Rest, camel_case, path
+from .run import Run
+from .search import Search
+
+_PAGE = 500
+
+
+def connect(
+    address: str | None = None, token: str | None = None, *, patience: float = 120
+) -> "Cluster":
+    """Connects to the local cluster, or to the master at `address`.
+
+    Later requests wait up to `patience` seconds for a cluster that is away or busy.
+    """
+    if address and not token:
+        raise ValueError("An address needs a token: `trainyard token` prints it.")
+
+    def locate() -> tuple[str, str]:
+        if address and token:
+            return (address if "://" in address else f"http://{address}"), token
+        found, token_file = local.find()
+        local.check_owner(found, token_file)
+        return found, token or token_file.read_text(encoding="ascii").strip()
+
+    rest = Rest(locate, patience)
+    rest.send("HEAD", "/openapi.yaml", patience=0)
+    return Cluster(rest)
+
+
+class Cluster:
+    """Trains models, and finds runs, searches and models. `connect` creates it."""
+
+    def __init__(self, rest: Rest) -> None:
+        self._rest = rest
+
+    def __enter__(self) -> "Cluster":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._rest.close()
+
+    def train(
+        self, data: uploads.Data | None = None, *, progress: bool = True, **settings: Any
+    ) -> Model:
+        """Trains on a frame, a file, a folder, or the stored `dataset`, and returns the model.
+
+        The settings are the options of `trainyard train`, such as `label="price"`,
+        `learning_rate=0.01` or `units=[64, 32]`. Without `model="mlp"`, `"cnn"` or `"lstm"`, the
+        cluster chooses.
+        """
+        model, request = self._request(data, settings)
+        return self._submit(model, request).wait(progress=progress)
+
+    def submit(self, data: uploads.Data | None = None, **settings: Any) -> Run:
+        """Like `train`, but returns as soon as the run is in the queue."""
+        return self._submit(*self._request(data, settings))
+
+    def start_search(
+        self, data: uploads.Data | None = None, *, space: Mapping[str, str], **settings: Any
+    ) -> Search:
+        """Submits a search, such as `space={"learning_rate": "0.001..0.03"}, runs=10`."""
+        body = {name: settings.pop(name) for name in ("runs", "minutes") if name in settings}
+        if "method" in settings:
+            body["method"] = settings.pop("method").upper()
+        body["model"], body["run"] = self._request(data, settings)
+        body["space"] = {camel_case(name): values for name, values in space.items()}
+        return Search(self._rest, self._rest.create(path("searches"), body)["searchId"])
+
+    def run(self, name: str) -> Run:
+        """The run with this id or name."""
+        return Run(self._rest, self._rest.get(path("runs", name))["runId"])
+
+    def search(self, name: str) -> Search:
+        """The search with this id or name."""
+        return Search(self._rest, self._rest.get(path("searches", name))["searchId"])
+
+    def model(self, name: str) -> Model:
+        """The model with this model label, or that of the run with this id or name."""
+        self._rest.get(path("models", name, "inputs"))
+        return Model(self._rest, name)
+
+    def runs(self, **filters: Any) -> pd.DataFrame:
+        """All runs, newest first. The filters are those of REST, such as `state` and `tag`."""
+        return self._all("runs", filters)
+
+    def models(self) -> pd.DataFrame:
+        return self._all("models", {})
+
+    def searches(self) -> pd.DataFrame:
+        return frames.of_records(self._rest.get(path("searches"))["searches"])
+
+    def _all(self, kind: str, filters: Json) -> pd.DataFrame:
+        records: list[Json] = []
+        while True:
+            page = self._rest.get(path(kind), limit=_PAGE, offset=len(records), **filters)[kind]
+            records += page
+            if len(page) < _PAGE:
+                return frames.of_records(records)
+
+    def _request(self, data: uploads.Data | None, settings: Json) -> tuple[str, Json]:
+        given = {name: value for name, value in settings.items() if value is not None}
+        reading = {name: given.pop(name) for name in uploads.OPTIONS if name in given}
+        if data is not None:
+            given["dataset"] = uploads.add(self._rest, data, given.get("dataset"), reading)
+        elif reading or "dataset" not in given:
+            sentence = "Give a frame, a file or a folder, or only the name of a stored dataset."
+            raise TrainyardError("INVALID_REQUEST", sentence)
+        model = given.pop("model", "auto")
+        return model, {camel_case(name): value for name, value in given.items()}
+
+    def _submit(self, model: str, request: Json) -> Run:
+        return Run(self._rest, self._rest.create(f"/send_task/{model}", request)["runId"])

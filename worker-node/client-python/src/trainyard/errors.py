@@ -1,0 +1,22 @@
+"""What the client raises and warns about."""
+
+
+class TrainyardError(Exception):
+    """A refusal, with the stable `code` and the sentence of the REST API."""
+
+    def __init__(self, code: str, detail: str, field: str | None = None) -> None:
+        super().__init__(code, detail, field)
+        self.code = code
+        self.detail = detail
+        self.field = field
+
+    def __str__(self) -> str:
+        return f"{self.detail} ({self.code})"
+
+
+class RunFailedError(TrainyardError):
+    """A run or a search has ended without a model."""
+
+
+class DataWarning(UserWarning):
+    """The master has found something in the data that can spoil a model or its estimate."""

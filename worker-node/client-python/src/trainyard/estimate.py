@@ -1,0 +1,33 @@
+"""How good a model is."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class Estimate:
+    """The score that a model is expected to have on new items.
+
+    `metric` is "accuracy", from 0 to 1, or "error": the mean absolute error in the unit of the
+    label. `low` and `high` are the 95 % interval, and `baseline` is the score of always guessing
+    the most frequent class or the median.
+    """
+
+    metric: str
+    value: float
+    low: float
+    high: float
+    baseline: float
+    items: int
+    rmse: float | None = None
+    r2: float | None = None
+
+    def __str__(self) -> str:
+        value, low, high, baseline = map(
+            self._text, (self.value, self.low, self.high, self.baseline)
+        )
+        return f"{self.metric} {value} ({low} to {high}); always guessing gives {baseline}"
+
+    def _text(self, score: float) -> str:
+        if self.metric == "accuracy":
+            return f"{100 * score:.1f} %"
+        return f"{score:,.0f}" if score >= 100 else f"{score:.3g}"

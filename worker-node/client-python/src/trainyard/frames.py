@@ -1,0 +1,65 @@
+"""Data frames as tables for the master, and its answers as data frames."""
+
+import csv
+import re
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from .errors import TrainyardError
+from .rest import Json
+
+
+def with_index(frame: pd.DataFrame, wanted: Iterable[object]) -> pd.DataFrame:
+    """The index is no input, as in scikit-learn, except for the levels that `wanted` names."""
+    names = set(wanted) - set(frame.columns) - {None}
+    levels = [name for name in frame.index.names if name in names]
+    return frame.reset_index(levels) if levels else frame
+
+
+def column_name(column: object) -> str:
+    return ".".join(map(str, column)) if isinstance(column, tuple) else str(column)
+
+
+def write(frame: pd.DataFrame, file: Path) -> None:
+    names = [column_name(column) for column in frame.columns]
+    if len(set(names)) < len(names):
+        raise TrainyardError("INVALID_REQUEST", "Each column of the frame needs its own name.")
+    cells = {name: _cells(frame.iloc[:, place]).array for place, name in enumerate(names)}
+    # In quotes, a text that starts with # is no comment.
+    pd.DataFrame(cells).to_csv(file, index=False, quoting=csv.QUOTE_NONNUMERIC)
+
+
+def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
+    if isinstance(column.dtype, pd.PeriodDtype):
+        column = column.dt.to_timestamp()
+    if isinstance(column.dtype, pd.DatetimeTZDtype):
+        column = column.dt.tz_convert(None)
+    if column.dtype.kind == "M":
+        return column.dt.strftime("%Y-%m-%d %H:%M:%S")
+    if column.dtype.kind == "m":
+        return column.dt.total_seconds()
+    if column.dtype.kind == "f":
+        column = column.mask(column.abs() == float("inf"))
+        # One gap turns a column of whole numbers into floats, but 3.0 is still the category 3.
+        if ((column.dropna() % 1 == 0) & (column.dropna().abs() < 2**53)).all():
+            return column.astype("Int64")
+    return column
+
+
+def categories(frame: pd.DataFrame) -> list[str]:
+    """The columns whose type says more than their cells, which can look like numbers."""
+    kinds = frame.dtypes.items()
+    return [column_name(name) for name, kind in kinds if isinstance(kind, pd.CategoricalDtype)]
+
+
+def of_records(records: list[Json]) -> pd.DataFrame:
+    """Nested fields become columns such as `result.estimate.value`, and times become dates."""
+    frame = pd.json_normalize(records)
+    frame.columns = pd.Index([re.sub("([A-Z])", r"_\1", name).lower() for name in frame.columns])
+    for name in frame.columns:
+        if name in ("at", "since") or name.endswith("_at"):
+            frame[name] = pd.to_datetime(frame[name], format="ISO8601")
+    return frame

@@ -1,0 +1,79 @@
+"""A trained model."""
+
+import html
+import os
+from dataclasses import dataclass, fields
+from pathlib import Path
+
+import pandas as pd
+
+from . import predictions
+from .estimate import Estimate
+from .rest import Json, Rest, path
+
+
+@dataclass(frozen=True, repr=False)
+class Report:
+    """The report of a model: one HTML page, which a notebook shows."""
+
+    html: str
+
+    def save(self, file: str | os.PathLike[str]) -> None:
+        Path(file).write_text(self.html, encoding="utf-8")
+
+    def _repr_html_(self) -> str:
+        # The frame keeps the page's styles out of the notebook.
+        style = "width:100%;height:720px;border:0"
+        return f'<iframe sandbox style="{style}" srcdoc="{html.escape(self.html)}"></iframe>'
+
+
+class Model:
+    """A model on the cluster. If its `name` is a model label, it follows that label."""
+
+    def __init__(self, rest: Rest, name: str) -> None:
+        self._rest = rest
+        self._route = path("models", name)
+        self.name = name
+
+    def __repr__(self) -> str:
+        return f"<Model {self.name}>"
+
+    def details(self) -> Json:
+        """The model as the REST API shows it."""
+        return self._rest.get(self._route)
+
+    @property
+    def estimate(self) -> Estimate:
+        """How good the model is on items that it has not learned."""
+        given = self._assessment()["estimate"]
+        return Estimate(**{field.name: given.get(field.name) for field in fields(Estimate)})
+
+    @property
+    def findings(self) -> list[str]:
+        """What limits the model and what would help, the most urgent first."""
+        return [finding["text"] for finding in self._assessment().get("findings", [])]
+
+    def predict(self, items: predictions.Items, *, strict: bool = False) -> pd.DataFrame:
+        """Answers a frame, a table file, pictures or texts, as `trainyard predict -o` does.
+
+        A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
+        gets no prediction; its `notes` say why.
+        """
+        return predictions.predict(self._rest, self._route, items, strict)
+
+    def label(self, label: str) -> None:
+        """Gives the model a model label, such as "production", which any other model loses."""
+        self._rest.send("PUT", path("models", self.name, "labels", label))
+
+    def unlabel(self, label: str) -> None:
+        self._rest.send("DELETE", path("models", self.name, "labels", label))
+
+    def export(self, file: str | os.PathLike[str]) -> Path:
+        """Saves a zip file with `model.onnx` and programs that use it."""
+        return self._rest.save(f"{self._route}/onnx", Path(file))
+
+    def report(self) -> Report:
+        return Report(self._rest.send("GET", path("runs", self.details()["runId"], "report")).text)
+
+    def _assessment(self) -> Json:
+        return self._rest.get(f"{self._route}/assessment", limit=1)

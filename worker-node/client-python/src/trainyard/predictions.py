@@ -1,0 +1,124 @@
+"""Sends items to a model, and reads its answers."""
+
+import io
+import os
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from . import frames, uploads
+from .errors import TrainyardError
+from .rest import Json, Rest
+
+Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
+
+_ROW = "trainyard-row"
+_FILES_IN_A_REQUEST = 100
+_PICTURES = (".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff")
+
+
+def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
+    inputs = rest.get(f"{route}/inputs")
+    asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"])
+    if isinstance(items, pd.DataFrame):
+        return asker.frame(items)
+    given = [items] if isinstance(items, str | os.PathLike) else list(items)
+    texts = inputs.get("preparation", {}).get("texts", [])
+    if len(texts) == 1 and all(isinstance(item, str) for item in given):
+        return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
+    paths = [Path(item).expanduser() for item in given]
+    if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
+        return asker.table(paths[0])
+    return asker.files([file for path in paths for file in _pictures(path)])
+
+
+def _pictures(path: Path) -> list[Path]:
+    if not path.is_dir():
+        return [path]
+    return [file for file in uploads.files_in(path) if file.suffix.lower() in _PICTURES]
+
+
+class _Asker:
+    def __init__(self, rest: Rest, route: str, strict: bool, classes: list[str]) -> None:
+        self._rest = rest
+        self._route = route
+        self._query = {"remarks": True, "strict": strict}
+        self._classes = classes
+
+    def frame(self, frame: pd.DataFrame) -> pd.DataFrame:
+        # With its number, a row of gaps is no empty line, and each answer finds its row.
+        rows = frames.with_index(frame, frame.index.names).copy(deep=False)
+        rows.insert(0, _ROW, range(len(rows)))
+        with tempfile.TemporaryDirectory() as scratch:
+            frames.write(rows, Path(scratch) / "rows.csv")
+            answered = self._ask_table(Path(scratch) / "rows.csv")
+        answers = self._answers(answered).set_axis(answered.iloc[:, 0].astype(int))
+        return _beside(frame, answers.reindex(range(len(frame))).set_axis(frame.index))
+
+    def table(self, file: Path) -> pd.DataFrame:
+        answered = self._ask_table(file)
+        answers = self._answers(answered)
+        cells = answered.iloc[:, : -len(answers.columns)].to_csv(index=False)
+        return _beside(pd.read_csv(io.StringIO(cells), skip_blank_lines=False), answers)
+
+    def files(self, files: list[Path]) -> pd.DataFrame:
+        if not files:
+            raise TrainyardError("INVALID_REQUEST", "There is no picture to answer.")
+        answers = []
+        for start in range(0, len(files), _FILES_IN_A_REQUEST):
+            some = files[start : start + _FILES_IN_A_REQUEST]
+            parts = [("pictures", (file.name, file.read_bytes())) for file in some]
+            answers.append(self._answers(self._ask(files=parts)))
+        return _beside(pd.DataFrame({"file": files}), pd.concat(answers, ignore_index=True))
+
+    def _ask_table(self, file: Path) -> pd.DataFrame:
+        with file.open("rb") as content:
+            return self._ask(files={"table": (file.name, content)})
+
+    def _ask(self, **body: Any) -> pd.DataFrame:
+        accept = {"Accept": "text/csv"}
+        answer = self._rest.send("POST", self._route, params=self._query, headers=accept, **body)
+        cells = pd.read_csv(io.BytesIO(answer.content), dtype=str, header=None, na_filter=False)
+        return cells[1:].set_axis(list(cells.iloc[0]), axis="columns").reset_index(drop=True)
+
+    def _answers(self, answered: pd.DataFrame) -> pd.DataFrame:
+        """The last columns, which the master has added, with the types that they stand for."""
+        is_number = str(answered.columns[-3]).startswith("high")
+        names = ["prediction", "low", "high"] if is_number else ["prediction", "probability"]
+        cells = answered.iloc[:, -len(names) - 2 :]
+        cells = cells.set_axis([*names, "unfamiliar", "notes"], axis="columns")
+        numbers = names if is_number else names[1:]
+        typed: Json = {name: pd.to_numeric(cells[name]).astype(float) for name in numbers}
+        if not is_number:
+            typed["prediction"] = _as_classes(cells["prediction"], self._classes)
+        typed["unfamiliar"] = cells["unfamiliar"].map({"yes": True, "no": False}).astype("boolean")
+        return cells.assign(**typed)
+
+
+def _as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
+    """Numbers and truth values get their type back, so that they compare with the label."""
+    values: list[Any] = classes
+    for parse in (int, float, {"True": True, "False": False}.__getitem__):
+        try:
+            parsed = [parse(name) for name in classes]
+        except (ValueError, KeyError):
+            continue
+        if [str(value) for value in parsed] == classes:
+            values = parsed
+            break
+    by_name = dict(zip(classes, values, strict=True))
+    # The master writes an apostrophe before a text that a spreadsheet would take for a formula.
+    return cells.map({f"'{name}": value for name, value in by_name.items()} | by_name)
+
+
+def _beside(items: pd.DataFrame, answers: pd.DataFrame) -> pd.DataFrame:
+    """Adds the answers; one whose name the items have gets a number, as `notes_2`."""
+    together = items.copy(deep=False)
+    for name in answers.columns:
+        numbered = (f"{name}_{number}" for number in range(2, len(together.columns) + 3))
+        free = next(one for one in (name, *numbered) if one not in together.columns)
+        together[free] = answers[name].array
+    return together

@@ -1,0 +1,112 @@
+"""Requests to the master."""
+
+import time
+import uuid
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+import httpx
+
+from .errors import TrainyardError
+
+Json = dict[str, Any]
+
+_POLL_SECONDS = 0.25
+# Storing a large upload takes minutes, in which the master sends nothing.
+_TIMEOUT = httpx.Timeout(1800, connect=5)
+_POLL_TIMEOUT = httpx.Timeout(30, connect=5)
+_PASSING = {"BUSY", "NOT_READY", "OUTCOME_UNKNOWN", "MASTER_UNAVAILABLE"}
+_PASSING |= {"KAFKA_UNAVAILABLE", "CASSANDRA_UNAVAILABLE", "REDIS_UNAVAILABLE"}
+
+
+def path(*parts: str) -> str:
+    """The route below /api/v1; a name stays one part even if it has a slash."""
+    return "/api/v1/" + "/".join(quote(part, safe="") for part in parts)
+
+
+def camel_case(name: str) -> str:
+    first, *others = name.split("_")
+    return first + "".join(word.capitalize() for word in others)
+
+
+class Rest:
+    """`locate` gives the address and the token. A restart of the cluster can change both."""
+
+    def __init__(self, locate: Callable[[], tuple[str, str]], patience: float) -> None:
+        self._locate = locate
+        self._patience = patience
+        self._client: httpx.Client | None = None
+
+    def close(self) -> None:
+        if self._client:
+            self._client.close()
+        self._client = None
+
+    def send(
+        self, method: str, route: str, *, patience: float | None = None, **request: Any
+    ) -> httpx.Response:
+        """Repeats the request while the cluster is away or busy, for `patience` seconds."""
+        end = time.monotonic() + (self._patience if patience is None else patience)
+        pause = _POLL_SECONDS
+        while True:
+            try:
+                return self._send_once(method, route, request)
+            except TrainyardError as error:
+                if error.code not in _PASSING or time.monotonic() + pause > end:
+                    raise
+            time.sleep(pause)
+            pause = min(2 * pause, 2)
+
+    def get(self, route: str, **query: Any) -> Json:
+        given = {name: value for name, value in query.items() if value is not None}
+        answer: Json = self.send("GET", route, params=given, timeout=_POLL_TIMEOUT).json()
+        return answer
+
+    def create(self, route: str, body: Json) -> Json:
+        """Submits a run or a search; the key keeps a repeated request from creating a second."""
+        key = {"Idempotency-Key": str(uuid.uuid4())}
+        answer: Json = self.send("POST", route, json=body, headers=key).json()
+        return answer
+
+    def save(self, route: str, file: str | Path) -> Path:
+        target = Path(file)
+        target.write_bytes(self.send("GET", route).content)
+        return target
+
+    def watch(self, route: str) -> Iterator[Json]:
+        """Yields the state of a run or a search until it has ended."""
+        while "endedAt" not in (view := self.get(route)):
+            yield view
+            time.sleep(_POLL_SECONDS)
+        yield view
+
+    def _send_once(self, method: str, route: str, request: Json) -> httpx.Response:
+        client = self._client = self._client or self._open()
+        try:
+            answer = client.request(method, route, **request)
+        except httpx.TransportError as error:
+            self.close()
+            sentence = f"The master at {client.base_url} does not answer: {error}."
+            raise TrainyardError("MASTER_UNAVAILABLE", sentence) from error
+        if not answer.is_success:
+            raise _refusal(answer)
+        return answer
+
+    def _open(self) -> httpx.Client:
+        address, token = self._locate()
+        # A proxy cannot reach this computer's own addresses, and must not see the token.
+        is_local = httpx.URL(address).host in ("127.0.0.1", "localhost", "::1")
+        headers = {"Authorization": f"Bearer {token}"}
+        return httpx.Client(
+            base_url=address, headers=headers, timeout=_TIMEOUT, trust_env=not is_local
+        )
+
+
+def _refusal(answer: httpx.Response) -> TrainyardError:
+    if answer.headers.get("Content-Type", "").startswith("application/problem+json"):
+        problem = answer.json()
+        return TrainyardError(problem["code"], problem["detail"], problem.get("field"))
+    code = "MASTER_UNAVAILABLE" if answer.is_server_error else "INVALID_REQUEST"
+    return TrainyardError(code, f"{answer.url} answers {answer.status_code}, and is no master.")

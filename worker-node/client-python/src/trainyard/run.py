@@ -1,0 +1,64 @@
+"""One training."""
+
+import pandas as pd
+
+from . import frames
+from .errors import RunFailedError
+from .model import Model
+from .progress import Step, follow
+from .rest import Json, Rest, path
+
+
+class Run:
+    """A run on the cluster. It goes on whatever happens to this program."""
+
+    def __init__(self, rest: Rest, run_id: str) -> None:
+        self._rest = rest
+        self._route = path("runs", run_id)
+        self.id = run_id
+
+    def __repr__(self) -> str:
+        return f"<Run {self.id}>"
+
+    def details(self) -> Json:
+        """The run as the REST API shows it: state, settings, progress and result."""
+        return self._rest.get(self._route)
+
+    def wait(self, *, progress: bool = True) -> Model:
+        """Returns the model when the run has succeeded; raises RunFailedError if it has not."""
+        way_back = f'The run goes on. Get it back with: cluster.run("{self.id}").wait()'
+        ended = follow(self._rest.watch(self._route), _step, way_back, progress)
+        if ended["state"] != "SUCCEEDED":
+            error = ended.get("error") or {"code": ended["state"], "message": ended["reason"]}
+            raise RunFailedError(error["code"], error["message"])
+        return Model(self._rest, self.id)
+
+    def metrics(self, per: str = "epoch") -> pd.DataFrame:
+        """The loss, score and speed of each "epoch", or of each reported "iteration"."""
+        if per not in ("epoch", "iteration"):
+            raise ValueError(f'per must be "epoch" or "iteration", not {per!r}.')
+        # All epochs come with any number of points.
+        history = self._rest.get(f"{self._route}/metrics", points=10 if per == "epoch" else None)
+        rows = [metric for metric in history["metrics"] if metric.pop("type") == per]
+        return frames.of_records(rows)
+
+    def pause(self) -> None:
+        self._rest.send("POST", f"{self._route}/pause")
+
+    def resume(self) -> None:
+        self._rest.send("POST", f"{self._route}/resume")
+
+    def cancel(self) -> None:
+        self._rest.send("POST", f"{self._route}/cancel")
+
+
+def _step(run: Json) -> Step:
+    progress = run.get("progress")
+    if run["state"] != "RUNNING" or not progress:
+        return f"run {run['runId']}: {run['reason']}", int(run["state"] == "SUCCEEDED"), 1
+    if encoding := progress.get("encoding"):
+        return f"run {run['runId']}: encoding", encoding["items"], encoding["totalItems"]
+    text = f"run {run['runId']}: epoch {progress['epoch']} of {progress['epochs']}"
+    if "loss" in progress:
+        text += f", loss {float(progress['loss']):.4f}"
+    return text, progress["iteration"], progress["totalIterations"]

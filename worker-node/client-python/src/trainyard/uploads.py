@@ -1,0 +1,141 @@
+"""Stores a data frame, a file or a folder as a dataset."""
+
+import json
+import os
+import tempfile
+import warnings
+import zipfile
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from . import frames
+from .errors import DataWarning, TrainyardError
+from .rest import Json, Rest, camel_case, path
+
+Data = pd.DataFrame | str | os.PathLike[str]
+
+_PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
+_PLAIN += ["test_share", "group", "split"]
+OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
+"""The keywords that say how to read data. All others are settings of the run."""
+
+
+def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
+    """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
+    stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
+    upload = _stage(rest, data, name or stem, options)
+    route = path("uploads", upload["id"])
+    _report(rest, route, upload["preview"], options.get("yes", False))
+    try:
+        return _publish(rest, route)
+    except TrainyardError as error:
+        if name or error.code != "NAME_TAKEN":
+            raise
+    renamed = rest.send("PATCH", route, json={"name": _free_name(rest, stem)}).json()
+    return _publish(rest, path("uploads", renamed["id"]))
+
+
+def _stem(data: str | os.PathLike[str]) -> str:
+    file = Path(data).expanduser().resolve()
+    return file.name if file.is_dir() else Path(file.name.removesuffix(".gz")).stem
+
+
+def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
+    fields = {"name": name, **_fields(data, options)}
+    with tempfile.TemporaryDirectory() as scratch, ExitStack() as opened:
+        files = {}
+        for role, given in (("train", data), ("test", options.get("test"))):
+            if given is not None:
+                part, file = _part(given, Path(scratch) / role, options)
+                part = part if role == "train" else camel_case(f"test_{part}")
+                files[part] = (file.name, opened.enter_context(file.open("rb")))
+        upload: Json = rest.send("POST", path("uploads"), data=fields, files=files).json()
+    return upload
+
+
+def _fields(data: Data, options: Json) -> dict[str, str]:
+    fields: Json = {camel_case(name): options[name] for name in _PLAIN if name in options}
+    uses: dict[str, str] = {}
+    if isinstance(data, pd.DataFrame):
+        fields |= {"header": True, "delimiter": ",", "decimalComma": False}
+        uses = dict.fromkeys(frames.categories(data), "category")
+        if uses.pop(str(options.get("label")), None):
+            fields.setdefault("predict", "classes")
+        uses.pop(str(options.get("group")), None)
+    uses |= {str(name): use for name, use in options.get("columns", {}).items()}
+    if texts := [name for name, use in uses.items() if use == "text"]:
+        fields["textColumns"] = texts
+    if others := {name: use for name, use in uses.items() if use != "text"}:
+        fields["columnUses"] = {name: use.upper().replace("-", "_") for name, use in others.items()}
+    if "decimal" in options:
+        fields["decimalComma"] = _is_first(options, "decimal", "comma", "point")
+    if "dates" in options:
+        fields["dayFirst"] = _is_first(options, "dates", "day-first", "month-first")
+    return {name: _text(value) for name, value in fields.items()}
+
+
+def _is_first(options: Json, name: str, first: str, second: str) -> bool:
+    if options[name] not in (first, second):
+        raise TrainyardError("INVALID_REQUEST", f"{name} must be {first} or {second}.", name)
+    return bool(options[name] == first)
+
+
+def _text(value: Any) -> str:
+    return json.dumps(value) if isinstance(value, bool | list | dict) else str(value)
+
+
+def _part(data: Data, scratch: Path, options: Json) -> tuple[str, Path]:
+    if isinstance(data, pd.DataFrame):
+        named = [options.get("label"), options.get("group"), *options.get("columns", ())]
+        frames.write(frames.with_index(data, named), scratch.with_suffix(".csv"))
+        return "table", scratch.with_suffix(".csv")
+    file = Path(data).expanduser()
+    if file.is_dir():
+        with zipfile.ZipFile(scratch.with_suffix(".zip"), "w", strict_timestamps=False) as archive:
+            for member in files_in(file):
+                archive.write(member, member.relative_to(file))
+        return "pictures", scratch.with_suffix(".zip")
+    if file.suffix.lower() == ".zip" and zipfile.is_zipfile(file):
+        with zipfile.ZipFile(file) as archive:
+            names = [name for name in archive.namelist() if not name.startswith("__MACOSX/")]
+        if sum(not name.endswith("/") for name in names) > 1:
+            return "pictures", file
+    return "table", file
+
+
+def files_in(folder: Path) -> list[Path]:
+    """Without hidden files, in a fixed order, so that the same folder is the same dataset."""
+    files = (file for file in folder.rglob("*") if file.is_file())
+    return sorted(
+        file
+        for file in files
+        if not any(part.startswith(".") for part in file.relative_to(folder).parts)
+    )
+
+
+def _report(rest: Rest, route: str, preview: Json, leave_out_faults: bool) -> None:
+    if preview["faults"] and not leave_out_faults:
+        rest.send("DELETE", route)
+        first = ", ".join(str(value) for value in preview["firstFaults"][0].values())
+        raise TrainyardError(
+            "INVALID_DATASET",
+            f"{preview['faults']} items are faulty (the first: {first})."
+            " Correct the data, or add yes=True to train on the rest.",
+        )
+    sentences = [warning["sentence"] for warning in preview.get("dataWarnings", [])]
+    for sentence in dict.fromkeys([*preview["warnings"], *sentences]):
+        warnings.warn(sentence, DataWarning, stacklevel=5)
+
+
+def _publish(rest: Rest, route: str) -> str:
+    stored = rest.send("POST", f"{route}/publish", json={"leaveOutFaults": True}).json()
+    return str(stored.get("otherName") or stored["name"])
+
+
+def _free_name(rest: Rest, stem: str) -> str:
+    datasets = rest.get(path("datasets"))["datasets"]
+    taken = {name for one in datasets for name in (one["name"], *one.get("otherNames", ()))}
+    return next(name for n in range(2, len(taken) + 3) if (name := f"{stem}-{n}") not in taken)

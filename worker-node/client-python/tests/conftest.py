@@ -1,0 +1,45 @@
+"""A local cluster of the built program, in a folder of its own."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+from samples import houses
+
+import trainyard
+
+PROGRAM = Path(__file__).parents[3] / "infra/distribution/target/trainyard/bin/trainyard"
+
+
+def pytest_addoption(parser):
+    parser.addoption("--running", action="store_true", help="use the cluster of TRAINYARD_HOME")
+
+
+@pytest.fixture(scope="session")
+def command():
+    def run(*arguments):
+        ended = subprocess.run([PROGRAM, *arguments], capture_output=True, text=True, timeout=600)
+        assert ended.returncode == 0, ended.stdout + ended.stderr
+        return ended.stdout
+
+    return run
+
+
+@pytest.fixture(scope="session")
+def cluster(request, command, tmp_path_factory):
+    with pytest.MonkeyPatch.context() as patch:
+        if not request.config.getoption("--running"):
+            patch.setenv("TRAINYARD_HOME", str(tmp_path_factory.mktemp("home")))
+            patch.setenv("TRAINYARD_PORTS", "any")
+            patch.delenv("TRAINYARD_CLUSTER", raising=False)
+            home = {**os.environ}
+            request.addfinalizer(lambda: subprocess.run([PROGRAM, "down"], env=home, check=True))
+            command("up", "--detach")
+        with trainyard.connect() as connected:
+            yield connected
+
+
+@pytest.fixture(scope="session")
+def prices(cluster):
+    return cluster.train(houses(), label="price", dataset="python-houses", name="prices", epochs=32)

@@ -1,0 +1,123 @@
+import zipfile
+
+import numpy as np
+import onnxruntime
+import pandas as pd
+import pytest
+from PIL import Image
+from samples import houses, two_kinds
+
+pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
+
+
+def test_a_frame_keeps_its_index_and_types(prices):
+    new = houses(40, seed=2).drop(columns="price").iloc[[5, 5, 3, 39]]
+
+    answers = prices.predict(new)
+
+    pd.testing.assert_frame_equal(answers[new.columns], new)
+    assert list(answers.columns[4:]) == ["prediction", "low", "high", "unfamiliar", "notes"]
+    assert (answers.low < answers.prediction).all()
+    assert (answers.prediction < answers.high).all()
+    assert set(answers.notes) == {""}
+
+
+def test_the_model_has_learned_from_categories_truth_values_and_dates(prices):
+    base = houses(1, seed=5).assign(area=100.0, district=10, garden=False)
+    base["sold"] = pd.Timestamp("2020-06-01")
+    later = base.assign(sold=pd.Timestamp("2024-06-01"))
+    rows = pd.concat([base, base.assign(district=20), base.assign(garden=True), later])
+
+    plain, *others = prices.predict(rows).prediction
+
+    assert [other - plain for other in others] == pytest.approx([90_000, 50_000, 58_440], rel=0.3)
+    assert prices.estimate.metric == "error"
+    assert prices.estimate.value < prices.estimate.baseline / 4
+
+
+@pytest.mark.parametrize("gap", [None, np.nan, pd.NA, pd.NaT])
+def test_a_row_of_gaps_keeps_its_place(prices, gap):
+    new = houses(3).drop(columns="price").astype(object)
+    new.iloc[1] = gap
+
+    answers = prices.predict(new)
+
+    assert [bool(notes) for notes in answers.notes] == [False, True, False]
+    assert answers.prediction.notna().all()
+    assert list(prices.predict(new, strict=True).prediction.isna()) == [False, True, False]
+
+
+def test_a_file_gets_the_answers_of_the_command_line(prices, command, tmp_path):
+    new = houses(5, seed=3).drop(columns="price").assign(sold="2021-02-03", notes="mine")
+    new.to_csv(tmp_path / "new.csv", index=False)
+    command("predict", prices.name, tmp_path / "new.csv", "-o", tmp_path / "answers.csv")
+    expected = pd.read_csv(tmp_path / "answers.csv")
+
+    for answers in (prices.predict(tmp_path / "new.csv"), prices.predict(new)):
+        assert list(answers.columns) == list(expected.columns)
+        assert list(answers.prediction) == list(expected.prediction)
+        assert list(answers.area) == list(expected.area)
+
+
+@pytest.mark.parametrize("classes", [(False, True), (3, 7), ("=low", "007")])
+def test_classes_come_back_as_they_went(cluster, classes):
+    model = cluster.train(two_kinds(*classes), label="kind", folds=1, epochs=32)
+
+    answers = model.predict(pd.DataFrame({"noise": 0.5, "size": [0.1, 0.9]}))
+
+    assert tuple(answers.prediction) == classes
+    assert type(answers.prediction.tolist()[0]) is type(classes[0])
+    assert answers.probability.between(0.5, 1).all()
+
+
+def test_no_rows_give_no_answers(prices):
+    answers = prices.predict(houses().iloc[:0])
+
+    assert answers.empty
+    assert "prediction" in answers
+
+
+def test_a_folder_of_pictures(cluster, tmp_path):
+    random = np.random.default_rng(1)
+    for name, brightness in (("dark", 0), ("light", 150)):
+        (tmp_path / "shades" / name).mkdir(parents=True)
+        for number in range(30):
+            pixels = random.integers(brightness, brightness + 100, (12, 12), dtype=np.uint8)
+            Image.fromarray(pixels).save(tmp_path / "shades" / name / f"{number}.png")
+
+    model = cluster.train(tmp_path / "shades", model="mlp", units=[8], epochs=40)
+    answers = model.predict(tmp_path / "shades")
+
+    assert list(answers.columns[:3]) == ["file", "prediction", "probability"]
+    assert list(answers.prediction) == [file.parent.name for file in answers.file]
+    assert len(answers) == 60
+
+
+def test_texts(cluster):
+    things = ["kettle", "lamp", "chair", "phone", "radio", "table", "clock", "heater"]
+    moods = {"good": "I love the {} and would buy it {}", "bad": "The {} broke at once, never {}"}
+    rows = [
+        (text.format(thing, end), mood)
+        for mood, text in moods.items()
+        for thing in things
+        for end in ("again", "for my friends", "next year", 'as a "gift",\nreally')
+    ]
+    frame = pd.DataFrame(rows, columns=["review", "mood"])
+    model = cluster.train(frame, label="mood", encoder="none", folds=1)
+
+    answers = model.predict(["I love the sofa", "# The sofa broke at once"])
+
+    assert list(answers.prediction) == ["good", "bad"]
+
+
+def test_the_export_answers_alike(cluster, tmp_path):
+    model = cluster.train(two_kinds("a", "b"), label="kind", folds=1, epochs=8)
+    with zipfile.ZipFile(model.export(tmp_path / "model.zip")) as archive:
+        session = onnxruntime.InferenceSession(archive.read("model.onnx"))
+
+    cells = {"size": np.array([[0.6]]), "noise": np.array([[0.2]])}
+    label, probabilities = session.run(["label", "probabilities"], cells)
+
+    answer = model.predict(pd.DataFrame({"size": [0.6], "noise": [0.2]})).iloc[0]
+    assert label[0] == answer.prediction
+    assert probabilities.max() == pytest.approx(answer.probability, abs=1e-3)

@@ -1,0 +1,109 @@
+package io.trainyard.engine.onnx;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.contract.model.PictureUse.Invert;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.engine.encoder.PublishedWeights;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.TrainedModel;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the programs of an export with the real onnxruntime for Python and for Node.js. */
+@Tag("long")
+class ExportProgramsIT {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @EnumSource(Encoder.class)
+  void withAnEncoder(Encoder encoder) throws Exception {
+    boolean pictures = encoder.input() == Encoder.Input.PICTURES;
+    EncodedSample sample =
+        pictures
+            ? EncodedSample.photo(encoder, folder)
+            : EncodedSample.row(encoder.key(), List.of(TableSample.number("stars", 3, 1)));
+    WeightsSource weights = new PublishedWeights();
+    sample.exportTo(folder, weights);
+
+    // A pixel that lies between two values may be rounded to the other one.
+    assertAnswers(
+        sample.model(), sample.probabilities(weights), pictures ? 2e-3 : 1e-4, sample.arguments());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, ColumnInputs.MAX_SEPARATE + 1})
+  void forARow(int width) throws Exception {
+    List<InputColumn> columns =
+        IntStream.range(0, width)
+            .<InputColumn>mapToObj(
+                i ->
+                    i % 2 == 0
+                        ? TableSample.number("Größe " + i, i, 1)
+                        : TableSample.category("`${a}` " + i, "\"a\"", "b\nß"))
+            .toList();
+    TableSample table = TableSample.ofGaps(columns);
+    TrainedModel model = table.train();
+    export(model, table.preparation());
+
+    assertAnswers(model, table.predictions(model)[0], 1e-4, List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PAD, 1", "PAD, 3", "STRETCH, 3", "DRAWING, 1"})
+  void forAPicture(Fit fit, int channels) throws Exception {
+    ItemShape shape = channels == 1 ? ItemShape.of(12, 17) : ItemShape.of(12, 17, 3);
+    BufferedImage picture = new BufferedImage(17, 12, BufferedImage.TYPE_INT_RGB);
+    Random random = new Random(3);
+    for (int x = 4; x < 13; x++) {
+      picture.setRGB(x, 5, random.nextInt());
+    }
+    Path file = folder.resolve("picture.png");
+    ImageIO.write(picture, "png", file.toFile());
+    PicturePreparation preparation = new PicturePreparation(fit);
+    TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
+    export(model, preparation);
+
+    byte[] item =
+        PredictionItem.of(
+                Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.WHOLE)
+            .item();
+    assertAnswers(model, model.predict(List.of(item))[0], 2e-3, List.of("picture.png"));
+  }
+
+  private void assertAnswers(
+      TrainedModel model, float[] expected, double tolerance, List<String> arguments)
+      throws Exception {
+    for (String printed : ExampleRuns.pythonAndNode(folder, arguments)) {
+      ExampleRuns.assertAnswer(printed, expected, model, tolerance);
+    }
+  }
+
+  private void export(TrainedModel model, Preparation preparation) throws IOException {
+    Path file = folder.resolve("package.zip");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      OnnxPackage.write(
+          TrainedSamples.parameters(model), preparation, TrainedSamples.NO_WEIGHTS, out);
+    }
+    ExampleRuns.unpack(file, folder);
+  }
+}
