@@ -1,6 +1,5 @@
 """A local cluster of the built program, in a folder of its own."""
 
-import os
 import subprocess
 from pathlib import Path
 
@@ -29,15 +28,19 @@ def command():
 @pytest.fixture(scope="session")
 def cluster(request, command, tmp_path_factory):
     with pytest.MonkeyPatch.context() as patch:
-        if not request.config.getoption("--running"):
+        own = not request.config.getoption("--running")
+        if own:
             patch.setenv("TRAINYARD_HOME", str(tmp_path_factory.mktemp("home")))
             patch.setenv("TRAINYARD_PORTS", "any")
             patch.delenv("TRAINYARD_CLUSTER", raising=False)
-            home = {**os.environ}
-            request.addfinalizer(lambda: subprocess.run([PROGRAM, "down"], env=home, check=True))
-            command("up", "--detach")
-        with trainyard.connect() as connected:
-            yield connected
+        try:
+            if own:
+                command("up", "--detach")
+            with trainyard.connect() as connected:
+                yield connected
+        finally:
+            if own:
+                command("down")
 
 
 @pytest.fixture(scope="session")

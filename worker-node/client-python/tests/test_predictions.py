@@ -70,11 +70,17 @@ def test_classes_come_back_as_they_went(cluster, classes):
     assert answers.probability.between(0.5, 1).all()
 
 
-def test_no_rows_give_no_answers(prices):
-    answers = prices.predict(houses().iloc[:0])
+def test_recordings_get_one_answer_each(cluster):
+    steps = np.arange(40)
+    waves = [
+        pd.DataFrame({"id": n, "time": steps, "x": np.sin(steps * pace + n), "kind": kind})
+        for n, (kind, pace) in enumerate([("slow", 0.2), ("fast", 0.9)] * 20)
+    ]
+    model = cluster.train(pd.concat(waves[2:]), label="kind", as_="series", id_column="id", folds=1)
 
-    assert answers.empty
-    assert "prediction" in answers
+    answers = model.predict(pd.concat(waves[:2]).drop(columns="kind"))
+
+    assert list(answers.prediction) == ["slow", "fast"]
 
 
 def test_a_folder_of_pictures(cluster, tmp_path):

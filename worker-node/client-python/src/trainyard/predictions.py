@@ -24,12 +24,14 @@ def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"])
     if isinstance(items, pd.DataFrame):
-        return asker.frame(items)
+        return asker.recordings(items) if "series" in inputs else asker.frame(items)
     given = [items] if isinstance(items, str | os.PathLike) else list(items)
     texts = inputs.get("preparation", {}).get("texts", [])
     if len(texts) == 1 and all(isinstance(item, str) for item in given):
         return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
     paths = [Path(item).expanduser() for item in given]
+    if len(paths) == 1 and "series" in inputs:
+        return asker.recordings(paths[0])
     if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
         return asker.table(paths[0])
     return asker.files([file for path in paths for file in _pictures(path)])
@@ -57,6 +59,12 @@ class _Asker:
             answered = self._ask_table(Path(scratch) / "rows.csv")
         answers = self._answers(answered).set_axis(answered.iloc[:, 0].astype(int))
         return _beside(frame, answers.reindex(range(len(frame))).set_axis(frame.index))
+
+    def recordings(self, data: uploads.Data) -> pd.DataFrame:
+        """Has a row for each recording or window, and so another index than the data."""
+        with tempfile.TemporaryDirectory() as scratch:
+            named = data.index.names if isinstance(data, pd.DataFrame) else []
+            return self.table(uploads.as_file(data, Path(scratch) / "recordings", named))
 
     def table(self, file: Path) -> pd.DataFrame:
         answered = self._ask_table(file)

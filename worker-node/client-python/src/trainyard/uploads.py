@@ -5,6 +5,7 @@ import os
 import tempfile
 import warnings
 import zipfile
+from collections.abc import Iterable
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from .rest import Json, Rest, camel_case, path
 Data = pd.DataFrame | str | os.PathLike[str]
 
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
-_PLAIN += ["test_share", "group", "split"]
+_PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 
@@ -45,12 +46,13 @@ def _stem(data: str | os.PathLike[str]) -> str:
 
 def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
     fields = {"name": name, **_fields(data, options)}
+    named = [options.get(key) for key in ("label", "group", "id_column", "time_column")]
     with tempfile.TemporaryDirectory() as scratch, ExitStack() as opened:
         files = {}
         for role, given in (("train", data), ("test", options.get("test"))):
             if given is not None:
-                part, file = _part(given, Path(scratch) / role, options)
-                part = part if role == "train" else camel_case(f"test_{part}")
+                file = as_file(given, Path(scratch) / role, [*named, *options.get("columns", ())])
+                part = _part(file) if role == "train" else camel_case(f"test_{_part(file)}")
                 files[part] = (file.name, opened.enter_context(file.open("rb")))
         upload: Json = rest.send("POST", path("uploads"), data=fields, files=files).json()
     return upload
@@ -87,23 +89,27 @@ def _text(value: Any) -> str:
     return json.dumps(value) if isinstance(value, bool | list | dict) else str(value)
 
 
-def _part(data: Data, scratch: Path, options: Json) -> tuple[str, Path]:
+def as_file(data: Data, scratch: Path, index_levels: Iterable[object]) -> Path:
+    """A frame becomes a table and a folder a zip file, both with the name `scratch`."""
     if isinstance(data, pd.DataFrame):
-        named = [options.get("label"), options.get("group"), *options.get("columns", ())]
-        frames.write(frames.with_index(data, named), scratch.with_suffix(".csv"))
-        return "table", scratch.with_suffix(".csv")
+        frames.write(frames.with_index(data, index_levels), scratch.with_suffix(".csv"))
+        return scratch.with_suffix(".csv")
     file = Path(data).expanduser()
-    if file.is_dir():
-        with zipfile.ZipFile(scratch.with_suffix(".zip"), "w", strict_timestamps=False) as archive:
-            for member in files_in(file):
-                archive.write(member, member.relative_to(file))
-        return "pictures", scratch.with_suffix(".zip")
-    if file.suffix.lower() == ".zip" and zipfile.is_zipfile(file):
-        with zipfile.ZipFile(file) as archive:
-            names = [name for name in archive.namelist() if not name.startswith("__MACOSX/")]
-        if sum(not name.endswith("/") for name in names) > 1:
-            return "pictures", file
-    return "table", file
+    if not file.is_dir():
+        return file
+    with zipfile.ZipFile(scratch.with_suffix(".zip"), "w", strict_timestamps=False) as archive:
+        for member in files_in(file):
+            archive.write(member, member.relative_to(file))
+    return scratch.with_suffix(".zip")
+
+
+def _part(file: Path) -> str:
+    """The part "pictures" takes all kinds of folders, also those of texts and recordings."""
+    if file.suffix.lower() != ".zip" or not zipfile.is_zipfile(file):
+        return "table"
+    with zipfile.ZipFile(file) as archive:
+        names = [name for name in archive.namelist() if not name.startswith("__MACOSX/")]
+    return "pictures" if sum(not name.endswith("/") for name in names) > 1 else "table"
 
 
 def files_in(folder: Path) -> list[Path]:
