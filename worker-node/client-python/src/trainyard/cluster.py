@@ -69,7 +69,7 @@ class Cluster:
         self, data: uploads.Data | None = None, *, space: Mapping[str, str], **settings: Any
     ) -> Search:
         """Submits a search, such as `space={"learning_rate": "0.001..0.03"}, runs=10`."""
-        body = {name: settings.pop(name) for name in ("runs", "minutes") if name in settings}
+        body: Json = {key: settings.pop(key) for key in ("runs", "minutes") if key in settings}
         if "method" in settings:
             body["method"] = settings.pop("method").upper()
         body["model"], body["run"] = self._request(data, settings)

@@ -38,9 +38,9 @@ def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
     if isinstance(column.dtype, pd.DatetimeTZDtype):
         column = column.dt.tz_convert(None)
     if column.dtype.kind == "M":
-        return column.dt.strftime("%Y-%m-%d %H:%M:%S")
+        column = column.dt.strftime("%Y-%m-%d %H:%M:%S")
     if column.dtype.kind == "m":
-        return column.dt.total_seconds()
+        column = column.dt.total_seconds()
     if column.dtype.kind == "f":
         column = column.mask(column.abs() == float("inf"))
         # One gap turns a column of whole numbers into floats, but 3.0 is still the category 3.

@@ -7,6 +7,7 @@ import warnings
 import zipfile
 from collections.abc import Iterable
 from contextlib import ExitStack
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -27,7 +28,8 @@ OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
     """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
     stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
-    upload = _stage(rest, data, name or stem, options)
+    newest, following = (name, name) if name else _versions(rest, stem)
+    upload = _stage(rest, data, newest, options)
     route = path("uploads", upload["id"])
     _report(rest, route, upload["preview"], options.get("yes", False))
     try:
@@ -35,7 +37,7 @@ def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
     except TrainyardError as error:
         if name or error.code != "NAME_TAKEN":
             raise
-    renamed = rest.send("PATCH", route, json={"name": _free_name(rest, stem)}).json()
+    renamed = rest.send("PATCH", route, json={"name": following}).json()
     return _publish(rest, path("uploads", renamed["id"]))
 
 
@@ -141,7 +143,9 @@ def _publish(rest: Rest, route: str) -> str:
     return str(stored.get("otherName") or stored["name"])
 
 
-def _free_name(rest: Rest, stem: str) -> str:
+def _versions(rest: Rest, stem: str) -> tuple[str, str]:
+    """The last of `photos`, `photos-2` and so on that is in use, and the name after it."""
     datasets = rest.get(path("datasets"))["datasets"]
     taken = {name for one in datasets for name in (one["name"], *one.get("otherNames", ()))}
-    return next(name for n in range(2, len(taken) + 3) if (name := f"{stem}-{n}") not in taken)
+    free = next(number for number in count(2) if f"{stem}-{number}" not in taken)
+    return (stem if free == 2 else f"{stem}-{free - 1}"), f"{stem}-{free}"
