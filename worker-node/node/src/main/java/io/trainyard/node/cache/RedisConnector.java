@@ -29,6 +29,9 @@ final class RedisConnector implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RedisConnector.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Longer than a command's: a busy computer would fail each login, and so never connect. */
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
+
   /** The client refuses more commands than this at once. */
   static final int MAX_QUEUED_COMMANDS = 64;
 
@@ -48,7 +51,7 @@ final class RedisConnector implements AutoCloseable {
                 Delay.exponential(
                     Duration.ofMillis(50), Duration.ofSeconds(2), 2, TimeUnit.MILLISECONDS))
             .build();
-    uri = settings.address(settings.timeout());
+    uri = settings.address(LOGIN_TIMEOUT);
     client = RedisClient.create(resources, uri);
     client.setOptions(
         ClientOptions.builder()
