@@ -90,6 +90,7 @@ final class RoleDetection {
     if (askedId.isEmpty() && !times.isEmpty()) {
       ids = withUnnamedId(ids, times.get(0));
     }
+    times.stream().findFirst().ifPresent(this::leaveOutOtherClocks);
     TableColumn label = namedLabel.or(this::unnamedLabel).orElse(null);
     channels.forEach(column -> free.put(column.index(), column));
     List<TableColumn> values = takeAll(RoleDetection::hasValues);
@@ -273,6 +274,19 @@ final class RoleDetection {
         .or(() -> take(column -> mayBeTime(column) && withIds && isWhole(column)))
         .map(List::of)
         .orElse(found);
+  }
+
+  /**
+   * As a channel, a second clock would give away the label, which lasts for a time. The name t is
+   * left to temperatures.
+   */
+  private void leaveOutOtherClocks(TableColumn time) {
+    BitSet restarts = head.drops(time);
+    takeAll(
+        column ->
+            mayBeTime(column)
+                && !column.name().matches("(?i)t(\\W.*)?")
+                && head.drops(column).stream().allMatch(restarts::get));
   }
 
   private static boolean mayBeTime(TableColumn column) {

@@ -40,6 +40,10 @@ final class RoleNames {
     return MAYBE_TIME.matcher(plain(name)).matches();
   }
 
+  static boolean mayNumberRows(String name) {
+    return plain(name).matches("index|idx|sample");
+  }
+
   static boolean isLabel(String name) {
     return LABEL.matcher(plain(name)).matches();
   }

@@ -27,7 +27,7 @@ record SeriesDetection(TableHead head, ColumnRoles roles) {
   static void refuseForecast(TableHead head) {
     List<TableColumn> columns =
         head.columns().stream()
-            .filter(column -> head.distinct(column) > 1)
+            .filter(column -> head.distinct(column) > 1 || column.profile().varies())
             .filter(
                 column ->
                     !head.header()
@@ -65,7 +65,12 @@ record SeriesDetection(TableHead head, ColumnRoles roles) {
         && roles.words().isEmpty()
         && StepRows.fits(head.table(), roles)
         && (!roles.ids().isEmpty()
-            || (head.meanRun(label) >= MIN_STEPS && head.isOrdered(roles.times().get(0), ORDERED)));
+            || (head.meanRun(label) >= MIN_STEPS && isClock(roles.times().get(0))));
+  }
+
+  /** Independent rows are often numbered and sorted by class, too. */
+  private boolean isClock(TableColumn time) {
+    return !RoleNames.mayNumberRows(time.name()) && head.isOrdered(time, ORDERED);
   }
 
   /** Whether the plan for such a table leaves no doubt. */

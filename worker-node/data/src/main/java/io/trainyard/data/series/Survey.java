@@ -11,7 +11,6 @@ import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
 import io.trainyard.data.table.cell.CellParser;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at the tracks of a first reading to plan the items. Not thread-safe. */
@@ -39,8 +37,8 @@ final class Survey implements TrackSink {
   private final Labels labels = new Labels();
   private final Map<List<String>, Integer> channelLists = new LinkedHashMap<>();
   private final Map<String, Long> stepsOfLabel = new HashMap<>();
-  private final IntStream.Builder lengths = IntStream.builder();
-  private final IntStream.Builder runs = IntStream.builder();
+  private final Lengths lengths = new Lengths();
+  private final Lengths runs = new Lengths();
   private @Nullable SeriesSource source;
   private @Nullable DatasetFault firstFault;
   private int tracks;
@@ -117,14 +115,13 @@ final class Survey implements TrackSink {
           "%s has more than the limit of %d channels."
               .formatted(file, SeriesPreparation.MAX_CHANNELS));
     }
-    int[] sortedRuns = runs.build().sorted().toArray();
-    if (sortedRuns.length == 0) {
+    if (runs.isEmpty()) {
       throw DatasetErrors.invalidFile(file + " has no recording with a label and values.");
     }
     Optional<CellParser> numbers = labels.numbers(source, options.predict());
     int limit =
         Math.min(SeriesPreparation.MAX_STEPS, SeriesPreparation.MAX_VALUES / channels.size());
-    int run = usualRun(sortedRuns);
+    int run = runs.usual();
     boolean log =
         options.series().window() != null
             || source.form() == Form.LOG
@@ -139,30 +136,13 @@ final class Survey implements TrackSink {
             windows),
         channels,
         Math.max(
-            SeriesPreparation.MIN_STEPS, windows == null ? commonLength(limit) : windows.length()),
+            SeriesPreparation.MIN_STEPS,
+            windows == null ? lengths.common(limit) : windows.length()),
         numbers,
         tracks,
         steps,
         stepsOfLabel,
         run);
-  }
-
-  /** Half of the steps lie in runs that are at least so long. */
-  private static int usualRun(int[] sorted) {
-    long rest = Arrays.stream(sorted).asLongStream().sum() / 2;
-    int at = sorted.length - 1;
-    for (; rest > sorted[at]; at--) {
-      rest -= sorted[at];
-    }
-    return sorted[at];
-  }
-
-  /** That of the longest recording, unless that is far longer than most. */
-  private int commonLength(int limit) {
-    int[] sorted = lengths.build().filter(length -> length <= limit).sorted().toArray();
-    return sorted.length == 0
-        ? 0
-        : Math.min(sorted[sorted.length - 1], 2 * sorted[sorted.length / 2]);
   }
 
   private Windows windows(String file, boolean number, int run, int limit) {

@@ -3,6 +3,7 @@ package io.trainyard.data.series;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
@@ -44,6 +45,41 @@ class LogWindowsTest extends SeriesFixture {
   void aLogNeedsNoOption() throws IOException {
     assertThat(preparation(read(log(3000, 150))).source().windows())
         .isEqualTo(new SeriesSource.Windows(50, 25));
+  }
+
+  @Test
+  void aFirstClassThatLastsLongMakesNoForecast() throws IOException {
+    assertThat(read(log(40_000, 34_000), "as=series").balance().names())
+        .containsExactly("run", "walk");
+  }
+
+  @Test
+  void numberedRowsThatAreSortedByClassStayATable() throws IOException {
+    String table =
+        "index,weight,class\n" + lines(900, r -> r + "," + r * 37 % 101 + "," + label(r / 450));
+
+    assertThat(read(table).kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
+    assertThat(read(table, "as=series").kind()).isEqualTo(DatasetManifest.SERIES_CLASSIFICATION);
+  }
+
+  @Test
+  void aSecondClockIsNoChannel() throws IOException {
+    String table =
+        "time,seconds_elapsed,T,reaction_time,activity\n"
+            + lines(
+                3000,
+                t ->
+                    t * 20
+                        + ","
+                        + t / 50.0
+                        + ","
+                        + t
+                        + ".5,"
+                        + t * 37 % 101
+                        + ","
+                        + label(t / 150));
+
+    assertThat(preparation(read(table)).channelNames()).containsExactly("T", "reaction_time");
   }
 
   @Test

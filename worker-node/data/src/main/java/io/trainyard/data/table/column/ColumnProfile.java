@@ -111,6 +111,11 @@ public final class ColumnProfile {
     return empty + gaps;
   }
 
+  /** Whether its cells that are not empty differ. */
+  public boolean varies() {
+    return manyTexts || texts.size() > 1;
+  }
+
   /** Cells with a word such as "none", which means a missing value among numbers. */
   long possibleGaps() {
     return possibleGaps;
