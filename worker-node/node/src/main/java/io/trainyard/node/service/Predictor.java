@@ -66,8 +66,14 @@ public interface Predictor {
     /**
      * The values of the item in their order. For a picture these are whole numbers from 0 to 255,
      * for a table texts, numbers, truth values and null.
+     *
+     * @param lists in how many lists of equal length they were sent; 0 if they were not nested
      */
-    record Values(List<@Nullable Object> values) implements Item {}
+    record Values(List<@Nullable Object> values, int lists) implements Item {
+      public Values(List<@Nullable Object> values) {
+        this(values, 0);
+      }
+    }
 
     /** The cells of a table's row by column name. */
     record Row(Map<String, @Nullable Object> cells) implements Item {}

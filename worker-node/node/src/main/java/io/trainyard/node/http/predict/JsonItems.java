@@ -8,6 +8,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.node.http.JsonItem;
 import io.trainyard.node.http.RequestJsonReader;
 import io.trainyard.node.service.Predictor.Item;
 import io.trainyard.node.service.Predictor.ItemReader;
@@ -142,9 +143,8 @@ final class JsonItems implements ItemReader, AutoCloseable {
       return picture(element);
     }
     String field = list.equals("rows") ? "row" : "item";
-    ItemRequest request =
-        RequestJsonReader.read(Json.bytes(Map.of(field, element)), ItemRequest.class);
-    return Item.of(request);
+    byte[] request = Json.bytes(Map.of(field, element));
+    return JsonItem.of(RequestJsonReader.read(request, ItemRequest.class), request);
   }
 
   private Item picture(JsonNode element) {

@@ -7,6 +7,7 @@ import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
+import io.trainyard.node.http.JsonItem;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
@@ -65,7 +66,7 @@ public final class SingleItemPredictRoutes {
   static Item item(RouteRequest request, Invert invert, Fit fit) {
     return PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
         ? new Item.Picture(request.bytes(), invert, fit)
-        : Item.of(request.json(ItemRequest.class));
+        : JsonItem.of(request.json(ItemRequest.class), request.bytes());
   }
 
   private Prediction predict(RouteRequest request) {

@@ -42,7 +42,9 @@ final class SeriesItemEncoder implements ItemEncoder {
   public EncodedItem encode(Item item) {
     List<@Nullable Object> values = ((Item.Values) item).values();
     int count = preparation.channels().size();
-    if (values.size() % count != 0
+    int lists = ((Item.Values) item).lists();
+    if ((lists != 0 && lists != count)
+        || values.size() % count != 0
         || values.stream().anyMatch(value -> value != null && !(value instanceof Number))) {
       throw refused("This model needs");
     }
