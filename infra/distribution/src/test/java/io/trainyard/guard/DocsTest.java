@@ -44,7 +44,9 @@ class DocsTest {
   @Test
   void everyNamedClassExists() {
     Set<String> classes =
-        files(ROOT, ".java").stream()
+        Stream.concat(
+                files(ROOT, ".java").stream(),
+                files(ROOT.resolve("worker-node/client-python/src"), ".py").stream())
             .flatMap(file -> found(file, DECLARATION).stream())
             .collect(Collectors.toSet());
 
