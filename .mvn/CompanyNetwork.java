@@ -66,9 +66,10 @@ public final class CompanyNetwork {
     }
     Matcher parts = PROXY.matcher(value);
     if (!parts.matches()) {
-      refuse(
+      warn(
           scheme.toUpperCase(Locale.ROOT)
               + "_PROXY is not an address such as http://user:password@proxy.example:8080.");
+      return "";
     }
     return "<proxy>"
         + element("id", "environment-" + scheme)
@@ -108,7 +109,7 @@ public final class CompanyNetwork {
     try {
       all.addAll(named.isEmpty() ? List.of() : read(Path.of(named)));
     } catch (Exception e) {
-      refuse("SSL_CERT_FILE names " + named + ", which is not a readable file of certificates.");
+      warn("SSL_CERT_FILE names " + named + ", which is not a readable file of certificates.");
     }
     try {
       addOfSystem(all);
@@ -158,8 +159,8 @@ public final class CompanyNetwork {
         .orElse("");
   }
 
-  private static void refuse(String why) {
-    System.err.println(why);
-    System.exit(1);
+  /** No reason to stop: Maven may have a proxy of its own, or need no download. */
+  private static void warn(String why) {
+    System.err.println(why + " The build does not use it.");
   }
 }

@@ -62,6 +62,35 @@ class BuildScriptsTest {
   }
 
   @Test
+  void unusableVariablesDoNotStopTheBuildButExplainAFailedDownload() throws Exception {
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    environment.put("HTTPS_PROXY", "socks5://ann:secret@proxy.test:1080");
+    environment.put("SSL_CERT_FILE", "gone.pem");
+    script("mvnw", "set -e; scriptDir=.; . .mvn/prepare.sh; echo '[ERROR] Could not transfer'; false");
+
+    assertThat(run("./trainyard status"))
+        .containsSubsequence(
+            "Could not transfer", "HTTPS_PROXY is not an address", "SSL_CERT_FILE names gone.pem")
+        .doesNotContain("secret");
+  }
+
+  @Test
+  void afterAChangeOfAPomRedisIsUnpackedAgain() throws Exception {
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    String marker = "infra/services/redis/target/dependency-maven-plugin-markers/redis.marker";
+    script(marker, "");
+    script("mvnw", "exit 0");
+    script("infra/distribution/target/trainyard/bin/trainyard", "echo started");
+
+    assertThat(
+            run(
+                "touch -t 202001010000 infra/distribution/target/trainyard/BUILT;"
+                    + " touch pom.xml; ./trainyard"))
+        .endsWith("started");
+    assertThat(folder.resolve(marker)).doesNotExist();
+  }
+
+  @Test
   void progressCountsModulesAndDownloads() throws Exception {
     Files.writeString(
         folder.resolve("log"),
