@@ -36,7 +36,8 @@ public record JavaDownload(
     Map<String, String> environment, Path folder, String system, String processor) {
   public static final String VARIABLE = "TRAINYARD_JAVA_MIRROR";
 
-  private static final String NAME = "temurin-" + ServiceJava.NEEDED;
+  static final String NAME = "temurin-" + ServiceJava.NEEDED;
+
   private static final long MAX_LIST_BYTES = 1_000_000;
 
   public static JavaDownload ofThisMachine(Map<String, String> environment) {

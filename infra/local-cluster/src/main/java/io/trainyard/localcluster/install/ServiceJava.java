@@ -28,7 +28,7 @@ public final class ServiceJava {
       List.of("usr/lib/jvm", "usr/lib64/jvm", "usr/java", "opt/java", "opt");
 
   private static final List<String> USER_FOLDERS =
-      List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks", DOWNLOADS);
+      List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
 
   /** Where a Java for macOS is inside of its folder. */
   static final String MAC_HOME = "Contents/Home";
@@ -83,13 +83,15 @@ public final class ServiceJava {
         SYSTEM_FOLDERS.stream().flatMap(folder -> foldersIn(root.resolve(folder)).stream());
     Stream<Path> ofUser =
         USER_FOLDERS.stream().flatMap(folder -> foldersIn(userHome.resolve(folder)).stream());
+    // Only this one is complete: an interrupted download leaves a part of a Java beside it.
+    Stream<Path> downloaded = Stream.of(userHome.resolve(DOWNLOADS).resolve(JavaDownload.NAME));
     Stream<Path> ofMac =
         Stream.concat(
                 MAC_FOLDERS.stream().map(root::resolve),
                 Stream.of(userHome.resolve(MAC_FOLDERS.get(0))))
             .flatMap(folder -> foldersIn(folder).stream())
             .map(folder -> folder.resolve(MAC_HOME));
-    return Stream.of(chosen, onPath, ofSystem, ofUser, ofMac).flatMap(homes -> homes);
+    return Stream.of(chosen, onPath, ofSystem, ofUser, downloaded, ofMac).flatMap(homes -> homes);
   }
 
   /** On Windows, a variable can contain characters that no path may have. */

@@ -70,6 +70,13 @@ class ServiceJavaTest {
   }
 
   @Test
+  void ignoresWhatAnInterruptedDownloadHasUnpacked() throws IOException {
+    install("home/ada/.cache/trainyard/java/unpacking", "JAVA_VERSION=\"17.0.12\"\n");
+
+    assertThat(found(Map.of())).isEmpty();
+  }
+
+  @Test
   void findsNoneAmongOtherVersionsAndInvalidFolders() throws IOException {
     install("usr/lib/jvm/a-21", "JAVA_VERSION=\"21.0.2\"\n");
     Files.createDirectories(root.resolve("usr/lib/jvm/java-17-removed"));
