@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -17,6 +18,7 @@ final class ChunksCard {
   private final ComboBox<String> dataset = new ComboBox<>();
   private final ChunkCopiesView copies;
   private final TitledCard card;
+  private @Nullable RunningTask loading;
 
   ChunksCard(PageContext context) {
     this.context = context;
@@ -43,28 +45,34 @@ final class ChunksCard {
     if (!names.equals(dataset.getItems())) {
       dataset.getItems().setAll(names);
       dataset.getSelectionModel().select(chosen == null ? 0 : Math.max(0, names.indexOf(chosen)));
-    } else {
+    } else if (loading == null) {
+      // The master reads a row for each chunk, which can take longer than the pause between calls.
       load(chosen);
     }
   }
 
   private void load(@Nullable String name) {
-    if (name != null) {
-      context
-          .tasks()
-          .start(
-              BackgroundTask.unlisted(
-                      name, progress -> context.connection().client().datasets().chunks(name))
-                  .onSuccess((ChunkMap map) -> show(name, map))
-                  .onFailure(failure -> showFailure(failure)));
+    if (loading != null) {
+      loading.cancel();
     }
+    if (name == null) {
+      return;
+    }
+    RunningTask started =
+        context
+            .tasks()
+            .start(
+                BackgroundTask.unlisted(
+                        name, progress -> context.connection().client().datasets().chunks(name))
+                    .onSuccess(this::show)
+                    .onFailure(this::showFailure));
+    loading = started;
+    started.onEnd(() -> loading = started.equals(loading) ? null : loading);
   }
 
-  private void show(String name, ChunkMap map) {
-    if (name.equals(dataset.getValue())) {
-      card.note().setText(texts.get("services.chunks.count", map.chunks().size()));
-      copies.show(map);
-    }
+  private void show(ChunkMap map) {
+    card.note().setText(texts.get("services.chunks.count", map.chunks().size()));
+    copies.show(map);
   }
 
   private void showFailure(Exception failure) {

@@ -66,7 +66,8 @@ class BuildScriptsTest {
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("HTTPS_PROXY", "socks5://ann:secret@proxy.test:1080");
     environment.put("SSL_CERT_FILE", "gone.pem");
-    script("mvnw", "set -e; scriptDir=.; . .mvn/prepare.sh; echo '[ERROR] Could not transfer'; false");
+    script(
+        "mvnw", "set -e; scriptDir=.; . .mvn/prepare.sh; echo '[ERROR] Could not transfer'; false");
 
     assertThat(run("./trainyard status"))
         .containsSubsequence(
