@@ -80,6 +80,15 @@ def test_the_cluster_in_containers_is_found(monkeypatch, tmp_path):
     assert local.find() == ("http://127.0.0.1:5001", tmp_path / "secrets/token")
 
 
+def test_a_joined_computer_uses_the_cluster_that_it_has_joined(monkeypatch, tmp_path):
+    (tmp_path / "joined/box-joined").mkdir(parents=True)
+    (tmp_path / "joined/box-joined/joined.json").touch()
+    (tmp_path / "joined/cluster.json").write_text('{"master": "http://127.0.0.1:5002"}')
+    monkeypatch.setenv("TRAINYARD_HOME", str(tmp_path))
+
+    assert local.find() == ("http://127.0.0.1:5002", tmp_path / "joined/token")
+
+
 def test_another_users_port_does_not_get_the_token(tmp_path):
     row = "0: 0100007F:{:04X} 00000000:0000 0A 00000000:00000000 00:00000000 00000000 {} 0 1\n"
     rows = row.format(5000, os.getuid()) + row.format(5001, os.getuid() + 1)

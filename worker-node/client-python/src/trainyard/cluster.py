@@ -27,7 +27,7 @@ def connect(
 
     def locate() -> tuple[str, str]:
         if address and token:
-            return (address if "://" in address else f"http://{address}"), token
+            return (address if "://" in address else f"http://{address}").rstrip("/"), token
         found, token_file = local.find()
         local.check_owner(found, token_file)
         return found, token or token_file.read_text(encoding="ascii").strip()

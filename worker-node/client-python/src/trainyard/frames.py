@@ -1,12 +1,14 @@
 """Data frames as tables for the master, and its answers as data frames."""
 
 import csv
+import math
 import re
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
+from pandas.api.types import is_float
 
 from .errors import TrainyardError
 from .rest import Json
@@ -29,7 +31,7 @@ def write(frame: pd.DataFrame, file: Path) -> None:
         raise TrainyardError("INVALID_REQUEST", "Each column of the frame needs its own name.")
     cells = {name: _cells(frame.iloc[:, place]).array for place, name in enumerate(names)}
     # In quotes, a text that starts with # is no comment.
-    pd.DataFrame(cells).to_csv(file, index=False, quoting=csv.QUOTE_NONNUMERIC)
+    pd.DataFrame(cells).to_csv(file, index=False, quoting=csv.QUOTE_NONNUMERIC, float_format=_text)
 
 
 def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
@@ -41,12 +43,16 @@ def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
         column = column.dt.strftime("%Y-%m-%d %H:%M:%S")
     if column.dtype.kind == "m":
         column = column.dt.total_seconds()
-    if column.dtype.kind == "f":
-        column = column.mask(column.abs() == float("inf"))
-        # One gap turns a column of whole numbers into floats, but 3.0 is still the category 3.
-        if ((column.dropna() % 1 == 0) & (column.dropna().abs() < 2**53)).all():
-            return column.astype("Int64")
+    if column.dtype == object or isinstance(column.dtype, pd.CategoricalDtype):
+        column = column.astype(object).map(lambda cell: _text(cell) if is_float(cell) else cell)
+    elif column.dtype.kind == "f":
+        column = column.astype(getattr(column.dtype, "numpy_dtype", column.dtype))
     return column
+
+
+def _text(number: Any) -> str:
+    """One gap turns whole numbers into floats, but 3.0 is still the category 3."""
+    return str(number).removesuffix(".0") if math.isfinite(number) else ""
 
 
 def categories(frame: pd.DataFrame) -> list[str]:

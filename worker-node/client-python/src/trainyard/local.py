@@ -28,7 +28,7 @@ def _folder() -> Path:
     home = Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
     kind = os.environ.get("TRAINYARD_CLUSTER", "").strip().lower()
     if kind in ("", "box"):
-        return home
+        return home / "joined" if (home / "joined/box-joined/joined.json").exists() else home
     if kind != "compose":
         sentence = f"TRAINYARD_CLUSTER must be box or compose, not {kind}."
         raise TrainyardError("INVALID_REQUEST", sentence)

@@ -114,7 +114,7 @@ def _as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]"
             parsed = [parse(name) for name in classes]
         except (ValueError, KeyError):
             continue
-        if [str(value) for value in parsed] == classes:
+        if [str(value).removesuffix(".0") for value in parsed] == classes:
             values = parsed
             break
     by_name = dict(zip(classes, values, strict=True))

@@ -32,7 +32,7 @@ def camel_case(name: str) -> str:
 
 
 class Rest:
-    """`locate` gives the address and the token. A restart of the cluster can change both."""
+    """`locate` gives the address and the token. Both can change between two requests."""
 
     def __init__(self, locate: Callable[[], tuple[str, str]], patience: float) -> None:
         self._locate = locate
@@ -83,25 +83,23 @@ class Rest:
         yield view
 
     def _send_once(self, method: str, route: str, request: Json) -> httpx.Response:
-        client = self._client = self._client or self._open()
+        address, token = self._locate()
+        client = self._client = self._client or _open(address)
+        headers = {"Authorization": f"Bearer {token}", **request.get("headers", {})}
         try:
-            answer = client.request(method, route, **request)
+            answer = client.request(method, address + route, **{**request, "headers": headers})
         except httpx.TransportError as error:
-            self.close()
-            sentence = f"The master at {client.base_url} does not answer: {error}."
+            sentence = f"The master at {address} does not answer: {error}."
             raise TrainyardError("MASTER_UNAVAILABLE", sentence) from error
         if not answer.is_success:
             raise _refusal(answer)
         return answer
 
-    def _open(self) -> httpx.Client:
-        address, token = self._locate()
-        # A proxy cannot reach this computer's own addresses, and must not see the token.
-        is_local = httpx.URL(address).host in ("127.0.0.1", "localhost", "::1")
-        headers = {"Authorization": f"Bearer {token}"}
-        return httpx.Client(
-            base_url=address, headers=headers, timeout=_TIMEOUT, trust_env=not is_local
-        )
+
+def _open(address: str) -> httpx.Client:
+    # A proxy cannot reach this computer's own addresses, and must not see the token.
+    is_local = httpx.URL(address).host in ("127.0.0.1", "localhost", "::1")
+    return httpx.Client(timeout=_TIMEOUT, trust_env=not is_local)
 
 
 def _refusal(answer: httpx.Response) -> TrainyardError:

@@ -36,6 +36,8 @@ def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
         return _publish(rest, route)
     except TrainyardError as error:
         if name or error.code != "NAME_TAKEN":
+            if error.code == "NAME_TAKEN":
+                rest.send("DELETE", route)
             raise
     renamed = rest.send("PATCH", route, json={"name": following}).json()
     return _publish(rest, path("uploads", renamed["id"]))
@@ -114,14 +116,17 @@ def _part(file: Path) -> str:
     return "pictures" if sum(not name.endswith("/") for name in names) > 1 else "table"
 
 
-def files_in(folder: Path) -> list[Path]:
+def files_in(folder: Path, above: tuple[Path, ...] = ()) -> list[Path]:
     """Without hidden files, in a fixed order, so that the same folder is the same dataset."""
-    files = (file for file in folder.rglob("*") if file.is_file())
-    return sorted(
-        file
-        for file in files
-        if not any(part.startswith(".") for part in file.relative_to(folder).parts)
-    )
+    real = folder.resolve()
+    if above and not real.is_relative_to(above[0]):
+        sentence = f"{folder} is a link to a folder outside {above[0]}: copy the folder there."
+        raise TrainyardError("INVALID_REQUEST", sentence)
+    files: list[Path] = []
+    for entry in sorted(folder.iterdir()) if real not in above else ():
+        if entry.exists() and not entry.name.startswith("."):
+            files += files_in(entry, (*above, real)) if entry.is_dir() else [entry]
+    return files
 
 
 def _report(rest: Rest, route: str, preview: Json, leave_out_faults: bool) -> None:
