@@ -3,6 +3,7 @@ package io.trainyard.localcluster.control;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -175,14 +176,20 @@ public final class SupervisorClient {
         Objects.requireNonNullElse(worker, ""));
   }
 
-  /** If the supervisor exits while it answers, the body is too short and no exception is thrown. */
+  /** If the supervisor exits while it answers, Java 17 gives a short body, and 25 an exception. */
   private static byte[] readBody(HttpURLConnection connection) throws IOException {
     try (InputStream in = connection.getInputStream()) {
-      byte[] body = in.readAllBytes();
-      if (body.length < connection.getContentLengthLong()) {
-        throw new SocketException("the supervisor exited while it answered");
+      try {
+        byte[] body = in.readAllBytes();
+        if (body.length < connection.getContentLengthLong()) {
+          throw new EOFException();
+        }
+        return body;
+      } catch (SocketTimeoutException e) {
+        throw e;
+      } catch (IOException e) {
+        throw new SocketException("the supervisor exited while it answered: " + e);
       }
-      return body;
     }
   }
 

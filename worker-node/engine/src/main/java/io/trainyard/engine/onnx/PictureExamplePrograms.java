@@ -152,13 +152,13 @@ final class PictureExamplePrograms {
       const drawing = await sharp(process.argv[2]).rotate()
           .flatten({ background: light > 0 ? "black" : "white" }).png().toBuffer();
       const [corner] = await sharp(drawing).extract({ left: 0, top: 0, width: 1, height: 1 }).raw().toBuffer();
-      const strokes = await sharp(drawing).negate(corner > 127).normalise().png().toBuffer();
-      const cut = sharp(strokes).toColourspace("b-w");
+      let cut = sharp(drawing).negate(corner > 127);
       const { width: columns, height: rows } = await cut.metadata();
-      if (columns !== COLUMNS || rows !== ROWS) {
-        cut.trim({ threshold: 64 }).resize(INK, INK, { fit: "inside", kernel: "linear" });
+      if (columns !== COLUMNS || rows !== ROWS) { // full contrast, and cut out
+        cut = sharp(await cut.normalise().png().toBuffer())
+            .trim({ threshold: 64 }).resize(INK, INK, { fit: "inside", kernel: "linear" });
       }
-      const { data, info: { width, height } } = await cut.raw().toBuffer({ resolveWithObject: true });
+      const { data, info: { width, height } } = await cut.toColourspace("b-w").raw().toBuffer({ resolveWithObject: true });
       let [ink, x, y] = [0, 0, 0]; // the centre of mass goes to the middle
       data.forEach((value, i) => {
         ink += value;

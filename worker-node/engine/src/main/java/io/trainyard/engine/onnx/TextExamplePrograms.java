@@ -61,9 +61,11 @@ final class TextExamplePrograms {
 
   private static final String JAVA_SCRIPT_TOKENS =
       """
-      const tokenizer = new Tokenizer(JSON.parse(await readFile("tokenizer.json", "utf8")), {});
+      const rules = JSON.parse(await readFile("tokenizer.json", "utf8"));
+      const tokenizer = new Tokenizer(rules, {});
       texts.forEach((text, column) => {
-        const { ids } = tokenizer.encode(text);
+        // JavaScript has another small sigma for the end of a word.
+        const { ids } = tokenizer.encode(rules.normalizer.lowercase ? text.replaceAll("\\u03a3", "\\u03c3") : text);
         ids.splice({tokens} - 1, ids.length - {tokens}); // a long text keeps the mark of its end
         inputs["{prefix}tokens" + column] = new ort.Tensor("int64", ids.map(BigInt), [1, ids.length]);
       });

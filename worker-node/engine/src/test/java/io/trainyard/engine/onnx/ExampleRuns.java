@@ -62,6 +62,7 @@ final class ExampleRuns {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=ISO-8859-1",
+                "-Dstdout.encoding=ISO-8859-1",
                 "-DDJL_CACHE_DIR=" + folder,
                 "-cp",
                 classPath(Pattern.compile(libraries)),
@@ -74,7 +75,8 @@ final class ExampleRuns {
 
   /** Runs classify.py and classify.mjs, and returns what each prints. */
   static List<String> pythonAndNode(Path folder, List<String> arguments) throws Exception {
-    Files.createSymbolicLink(folder.resolve("node_modules"), PublishedWeights.nodeModules());
+    Path modules =
+        Files.createSymbolicLink(folder.resolve("node_modules"), PublishedWeights.nodeModules());
     List<String> printed = new ArrayList<>();
     for (List<String> program :
         List.of(
@@ -83,6 +85,7 @@ final class ExampleRuns {
       command.addAll(arguments);
       printed.add(new String(run(folder, command), StandardCharsets.UTF_8).strip());
     }
+    Files.delete(modules);
     return printed;
   }
 

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +76,7 @@ class ExportProgramsIT {
     BufferedImage picture = new BufferedImage(17, 12, BufferedImage.TYPE_INT_RGB);
     Random random = new Random(3);
     for (int x = 4; x < 13; x++) {
-      picture.setRGB(x, 5, random.nextInt());
+      picture.setRGB(x, 5, fit == Fit.DRAWING ? 0x010101 * 10 * x : random.nextInt());
     }
     Path file = folder.resolve("picture.png");
     ImageIO.write(picture, "png", file.toFile());
@@ -88,6 +89,28 @@ class ExportProgramsIT {
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.WHOLE)
             .item();
     assertAnswers(model, model.predict(List.of(item))[0], 2e-3, List.of("picture.png"));
+  }
+
+  /** The programs scale with other libraries, so the pixels are only nearly the same. */
+  @Test
+  void forALargeDarkDrawing() throws Exception {
+    ItemShape shape = ItemShape.of(28, 28);
+    BufferedImage picture = new BufferedImage(200, 150, BufferedImage.TYPE_INT_RGB);
+    for (int i = 0; i < 200 * 150; i++) {
+      boolean ink = i % 200 > 30 && i % 200 < 60 && i / 200 > 20 && i / 200 < 120;
+      picture.setRGB(i % 200, i / 200, ink ? 0 : 0xFFFFFF);
+    }
+    Path file = folder.resolve("picture.png");
+    ImageIO.write(picture, "png", file.toFile());
+    PicturePreparation preparation = new PicturePreparation(Fit.DRAWING);
+    TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
+    export(model, preparation);
+
+    byte[] item =
+        PredictionItem.of(
+                Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
+            .item();
+    assertAnswers(model, model.predict(List.of(item))[0], 2e-2, List.of("picture.png"));
   }
 
   private void assertAnswers(
