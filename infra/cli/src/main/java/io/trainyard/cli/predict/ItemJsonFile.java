@@ -9,6 +9,7 @@ import io.trainyard.contract.model.ItemRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Reads a JSON file with one item. */
@@ -33,7 +34,15 @@ final class ItemJsonFile {
   }
 
   private static ItemRequest request(Object json) throws IOException {
-    return Json.readStrict(Json.bytes(json), ItemRequest.class);
+    byte[] bytes = Json.bytes(json);
+    ItemRequest checked = Json.readStrict(bytes, ItemRequest.class);
+    JsonNode item = Json.tree(bytes).path("item");
+    if (!item.path(0).isArray()) {
+      return checked;
+    }
+    // The master tells the channels of a recording from its steps by the nesting.
+    List<?> nested = Json.read(Json.bytes(item), List.class);
+    return ItemRequest.ofValues(nested);
   }
 
   private static TrainyardException refusal(IOException e) {

@@ -161,7 +161,7 @@ class PredictCommandTest {
         .containsExactly(
             "predictions?top=2&invert=auto&fit=auto",
             "predict",
-            "{\"item\":[1,2,3,4]}",
+            "{\"item\":[[1,2],[3,4]]}",
             "predictions?top=2&invert=auto&fit=auto");
     assertThat(cluster.lines())
         .contains(
