@@ -68,7 +68,8 @@ final class RunEndNotifications {
       }
     }
     String text = String.join(", ", counts) + ".";
-    String best = best(runs).map(this::bestText).orElse("");
+    String best =
+        best(runs).filter(run -> comparable(runs).size() > 1).map(this::bestText).orElse("");
     boolean failed =
         runs.stream()
             .anyMatch(run -> run.state() == RunState.FAILED || EstimateTexts.isNearChance(run));

@@ -195,6 +195,7 @@ final class WelcomePanel {
 
   private void start(boolean full) {
     showProgress(texts.get("welcome.startingText"));
+    Download.Progress java = javaProgress();
     begin(
         BackgroundTask.of(
                 texts.get("welcome.starting"),
@@ -202,7 +203,7 @@ final class WelcomePanel {
                     localCluster.start(
                         full,
                         progress,
-                        javaProgress(),
+                        java,
                         status -> context.tasks().ui().execute(() -> show(status))))
             .onSuccess(this::started)
             .onFailure(this::showStartCard));
@@ -210,6 +211,7 @@ final class WelcomePanel {
 
   private Download.Progress javaProgress() {
     Label line = LabelFactory.of("", "muted");
+    line.setId("java-progress");
     services.getChildren().add(line);
     AtomicLong shown = new AtomicLong(-1);
     return (bytes, of) -> {

@@ -41,6 +41,9 @@ class WelcomePanelTest {
     ScrollPane page = (ScrollPane) welcome.node();
     ((Button) page.getContent().lookup("#start-cluster")).fire();
     assertThat(welcome.isBusy()).isTrue();
+    assertThat(page.getContent().lookup("#java-progress"))
+        .as("added before the task runs, which must not touch the scene")
+        .isNotNull();
 
     window.tasks().tasks().listed().get(0).cancel();
 
