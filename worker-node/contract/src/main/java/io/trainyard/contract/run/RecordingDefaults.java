@@ -22,9 +22,9 @@ final class RecordingDefaults {
   private static final int MOST_UNITS = 256;
 
   private static final int LSTM_BATCH = 16;
-  private static final int LSTM_EPOCHS = 200;
-  private static final int LSTM_ITERATIONS = 600;
-  private static final double LSTM_RATE = 0.003;
+  private static final int LSTM_EPOCHS = 600;
+  private static final int LSTM_ITERATIONS = 1800;
+  private static final double LSTM_RATE = 0.009;
   private static final int LSTM_UNITS = 64;
 
   private RecordingDefaults() {}
