@@ -86,14 +86,19 @@ def test_a_search(cluster, prices):
 
 
 def test_an_interruption_leaves_the_run_alive(cluster, prices):
+    # A program that starts in the background inherits that it ignores the signal.
+    program = "import signal; signal.signal(signal.SIGINT, signal.default_int_handler); "
     # The bar shows in notebooks, which the client knows by this module.
-    program = "import ipykernel, trainyard; trainyard.connect().train(dataset='python-houses', "
+    program += "import ipykernel, trainyard; trainyard.connect().train(dataset='python-houses', "
     program += "epochs=10000, units=[1024, 1024], folds=1)"
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     with subprocess.Popen([sys.executable, "-c", program], **pipes) as process:
-        assert any("epoch" in line for line in process.stdout)
-        process.send_signal(signal.SIGINT)
-        said = process.communicate()[1]
+        try:
+            assert any("epoch" in line for line in process.stdout)
+            process.send_signal(signal.SIGINT)
+            said = process.communicate(timeout=60)[1]
+        finally:
+            process.kill()
 
     run = cluster.run(re.search(r'cluster\.run\("(\w+)"\)\.wait\(\)', said)[1])
     assert run.details()["state"] == "RUNNING"
