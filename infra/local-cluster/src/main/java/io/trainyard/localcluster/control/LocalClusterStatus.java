@@ -44,12 +44,13 @@ public record LocalClusterStatus(
 
   /**
    * What the master says of a service with a running process that does not serve. The supervisor
-   * notices it later. If only some of several processes serve, the master does not say which.
+   * notices it later. Of several processes, the master does not say which fails, so none is DOWN.
    */
   public Optional<Health.State> faultOf(ServiceStatus service, Health.Dependency check) {
     boolean alone = services.stream().filter(other -> other.kind() == service.kind()).count() == 1;
     return Optional.of(check.status())
         .filter(state -> service.isUp())
-        .filter(state -> state == Health.State.DOWN || (alone && state != Health.State.UP));
+        .filter(state -> state == Health.State.DOWN || (alone && state != Health.State.UP))
+        .map(state -> alone ? state : Health.State.DEGRADED);
   }
 }
