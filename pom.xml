@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Trainyard</name>
-  <description>Distributed training of deep-learning classifiers, watched and steered live.</description>
+  <description>Distributed training of neural networks, watched and steered live.</description>
 
   <licenses>
     <license>
