@@ -1,7 +1,7 @@
 package io.trainyard.simd;
 
 import static io.trainyard.simd.ConvolutionShape.PATCHES_IN_WINDOW;
-import static io.trainyard.simd.ConvolutionShape.SIDE;
+import static io.trainyard.simd.ConvolutionSums.WINDOWS_AT_ONCE;
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
 
@@ -17,101 +17,71 @@ final class ConvolutionForward {
   /** The winner of an output that the ReLU has set to zero. */
   static final int NO_WINNER = PATCHES_IN_WINDOW;
 
-  /** Their patches fill whole tiles. */
-  private static final int WINDOWS_AT_ONCE = 27;
-
   private final ConvolutionShape shape;
-  private final int filters;
-  private final int patchRow;
-  private final int inputRow;
-  private final int[] windowStarts;
-  private final int[] patchStarts;
-  private final Panels weights = new Panels();
+  private final ConvolutionSums convolution;
+  private final int[] weightOrder;
+  private final Matrix byPatch;
   private final float[] biases;
-  private final Matrix patches;
-  private final Matrix sums;
+  private final float[][] sums;
 
   ConvolutionForward(ConvolutionShape shape) {
     this.shape = shape;
-    this.filters = shape.filters();
-    this.patchRow = shape.patchRow();
-    this.inputRow = shape.inputRow();
-    this.windowStarts = shape.windowStarts();
-    this.patchStarts = shape.patchStarts();
-    this.biases = new float[Matrix.roundUp(filters, LANES)];
-    this.patches = new Matrix().reserve(WINDOWS_AT_ONCE * PATCHES_IN_WINDOW, shape.weights());
-    this.sums = new Matrix().reserve(WINDOWS_AT_ONCE * PATCHES_IN_WINDOW, filters);
+    this.convolution = ConvolutionSums.of(shape);
+    this.weightOrder = shape.weightOrder();
+    this.byPatch = new Matrix().reserve(shape.weights(), shape.filters());
+    this.biases = new float[Matrix.roundUp(shape.filters(), Tile.NARROW)];
+    this.sums = new float[PATCHES_IN_WINDOW][WINDOWS_AT_ONCE * shape.filters() + Tile.NARROW];
   }
 
   void load(float[] parameters, int from) {
+    int filters = shape.filters();
     System.arraycopy(parameters, from, biases, 0, filters);
-    int[] order = shape.weightOrder();
-    Matrix byPatch = new Matrix().reserve(order.length, filters);
-    for (int i = 0; i < order.length; i++) {
+    for (int i = 0; i < weightOrder.length; i++) {
       float[] row = byPatch.row(i);
-      int first = from + shape.firstWeight(0) + order[i];
+      int first = from + shape.firstWeight(0) + weightOrder[i];
       for (int filter = 0; filter < filters; filter++) {
-        row[filter] = parameters[first + filter * order.length];
+        row[filter] = parameters[first + filter * weightOrder.length];
       }
     }
-    weights.pack(byPatch.whole(), order.length, filters);
+    convolution.load(byPatch, biases);
   }
 
   /**
-   * Both results need room for a vector more than the shape has outputs.
+   * All arrays need room for a vector more than the shape has inputs or outputs.
    *
    * @param winners receives for each output which patch of its window had the maximum, 0 to 3, or
    *     {@link #NO_WINNER}
    */
   void apply(float[] input, float[] output, float[] winners) {
-    float[][] rows = sums.rows();
-    for (int first = 0; first < windowStarts.length; first += WINDOWS_AT_ONCE) {
-      int windows = Math.min(WINDOWS_AT_ONCE, windowStarts.length - first);
-      copyPatches(input, first, windows * PATCHES_IN_WINDOW);
-      weights.multiply(patches.whole(), windows * PATCHES_IN_WINDOW, sums.whole(), false);
-      // What a window writes beyond its last filter is overwritten by the next one.
-      for (int window = 0; window < windows; window++) {
-        pool(rows, window * PATCHES_IN_WINDOW, output, winners, (first + window) * filters);
-      }
-    }
-  }
-
-  private void copyPatches(float[] input, int firstWindow, int count) {
-    float[][] rows = patches.rows();
-    for (int i = 0; i < count; i++) {
-      float[] patch = rows[i];
-      int start =
-          windowStarts[firstWindow + i / PATCHES_IN_WINDOW] + patchStarts[i % PATCHES_IN_WINDOW];
-      for (int row = 0; row < SIDE; row++) {
-        int from = start + row * inputRow;
-        if (patchRow == SIDE) {
-          // For the three numbers of a grey picture, a call would take longer.
-          patch[row * SIDE] = input[from];
-          patch[row * SIDE + 1] = input[from + 1];
-          patch[row * SIDE + 2] = input[from + 2];
-        } else {
-          System.arraycopy(input, from, patch, row * patchRow, patchRow);
-        }
-      }
+    int all = shape.windows();
+    int filters = shape.filters();
+    for (int first = 0; first < all; first += WINDOWS_AT_ONCE) {
+      int windows = Math.min(WINDOWS_AT_ONCE, all - first);
+      convolution.compute(input, first, windows, sums);
+      pool(windows * filters, output, winners, first * filters);
     }
   }
 
   /** Of equal sums, the first wins. If all are NaN, so is the result: the training has diverged. */
-  private void pool(float[][] rows, int first, float[] output, float[] winners, int to) {
-    for (int filter = 0; filter < filters; filter += LANES) {
-      FloatVector best = FloatVector.fromArray(FLOATS, rows[first], filter);
-      FloatVector second = FloatVector.fromArray(FLOATS, rows[first + 1], filter);
-      FloatVector third = FloatVector.fromArray(FLOATS, rows[first + 2], filter);
-      FloatVector fourth = FloatVector.fromArray(FLOATS, rows[first + 3], filter);
+  private void pool(int length, float[] output, float[] winners, int to) {
+    float[] firsts = sums[0];
+    float[] seconds = sums[1];
+    float[] thirds = sums[2];
+    float[] fourths = sums[3];
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector best = FloatVector.fromArray(FLOATS, firsts, i);
+      FloatVector second = FloatVector.fromArray(FLOATS, seconds, i);
+      FloatVector third = FloatVector.fromArray(FLOATS, thirds, i);
+      FloatVector fourth = FloatVector.fromArray(FLOATS, fourths, i);
       FloatVector winner = FloatVector.zero(FLOATS).blend(1f, best.lt(second));
       best = best.blend(second, best.lt(second));
       winner = winner.blend(2f, best.lt(third));
       best = best.blend(third, best.lt(third));
       winner = winner.blend(3f, best.lt(fourth));
-      best = best.blend(fourth, best.lt(fourth)).add(FloatVector.fromArray(FLOATS, biases, filter));
+      best = best.blend(fourth, best.lt(fourth));
       VectorMask<Float> off = best.lt(Float.MIN_NORMAL);
-      best.blend(0f, off).intoArray(output, to + filter);
-      winner.blend((float) NO_WINNER, off).intoArray(winners, to + filter);
+      best.blend(0f, off).intoArray(output, to + i);
+      winner.blend((float) NO_WINNER, off).intoArray(winners, to + i);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.simd;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The convolutions of 3x3 pixels with which a network starts, each followed by 2x2 max pooling and
@@ -15,7 +16,7 @@ final class ConvolutionLayers implements Layer {
   private static final int SLACK = WeightedPatches.STRIP;
 
   /** The layers keep the parameters in several orders, with indexes between them. */
-  private static final int COPIES_OF_PARAMETERS = 7;
+  private static final int COPIES_OF_PARAMETERS = 8;
 
   private final LayerParameters parameters;
   private final List<ConvolutionShape> shapes = new ArrayList<>();
@@ -23,7 +24,12 @@ final class ConvolutionLayers implements Layer {
   // The first pass that needs them creates these: layers that are never used take no memory.
   private final List<ConvolutionForward> forwards = new ArrayList<>();
   private final List<Backward> backwards = new ArrayList<>();
-  private float[] values = new float[0];
+  private float[] values = {};
+
+  // For gather: between the order of other layers and that inside, in which the channel is last.
+  private int[] inputOrder = {};
+  private int[] outputOrder = {};
+  private int[] errorOrder = {};
 
   /** What the backward pass needs of each item. A prediction uses the first one for all items. */
   private final List<Item> items = new ArrayList<>();
@@ -62,8 +68,8 @@ final class ConvolutionLayers implements Layer {
   @Override
   public long heapNumbers(int count) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputs()).sum();
-    return count * (shapes.get(0).inputs() + results + outputs())
-        + results
+    // One more item, for the errors and the indexes of the transpositions.
+    return (count + 1) * (shapes.get(0).inputs() + results + outputs())
         + (long) COPIES_OF_PARAMETERS * parameters();
   }
 
@@ -71,16 +77,13 @@ final class ConvolutionLayers implements Layer {
   public Matrix forward(Matrix input, Pass pass) {
     loadParameters();
     output.reserve(pass.items(), outputs());
-    ConvolutionShape first = shapes.get(0);
     for (int index = 0; index < pass.items(); index++) {
       Item item = item(pass.learning() ? index : 0);
-      transpose(
-          input.row(index), first.channels(), first.height() * first.width(), item.pictures.get(0));
+      gather(input.row(index), inputOrder, item.pictures.get(0));
       for (int i = 0; i < shapes.size(); i++) {
         forwards.get(i).apply(item.pictures.get(i), item.pictures.get(i + 1), item.winners.get(i));
       }
-      transpose(
-          item.pictures.get(shapes.size()), last().windows(), last().filters(), output.row(index));
+      gather(item.pictures.get(shapes.size()), outputOrder, output.row(index));
     }
     return output;
   }
@@ -89,11 +92,7 @@ final class ConvolutionLayers implements Layer {
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     startBackward();
     for (int index = 0; index < pass.items(); index++) {
-      transpose(
-          error.row(index),
-          last().filters(),
-          last().windows(),
-          backwards.get(shapes.size() - 1).outputError);
+      gather(error.row(index), errorOrder, backwards.get(shapes.size() - 1).outputError);
       backward(items.get(index));
     }
     for (int i = 0; i < shapes.size(); i++) {
@@ -122,6 +121,10 @@ final class ConvolutionLayers implements Layer {
     if (forwards.isEmpty()) {
       shapes.forEach(shape -> forwards.add(new ConvolutionForward(shape)));
       values = new float[parameters()];
+      ConvolutionShape first = shapes.get(0);
+      inputOrder = transposed(first.channels(), first.height() * first.width());
+      outputOrder = transposed(last().windows(), last().filters());
+      errorOrder = transposed(last().filters(), last().windows());
     }
     parameters.read(0, values, 0, values.length);
     for (int i = 0; i < shapes.size(); i++) {
@@ -164,11 +167,14 @@ final class ConvolutionLayers implements Layer {
     return shapes.get(shapes.size() - 1);
   }
 
-  private static void transpose(float[] source, int rows, int columns, float[] target) {
-    for (int row = 0; row < rows; row++) {
-      for (int column = 0; column < columns; column++) {
-        target[column * rows + row] = source[row * columns + column];
-      }
+  /** For each number of a matrix's transpose, its index in the matrix. */
+  private static int[] transposed(int rows, int columns) {
+    return IntStream.range(0, rows * columns).map(i -> i % rows * columns + i / rows).toArray();
+  }
+
+  private static void gather(float[] source, int[] order, float[] target) {
+    for (int i = 0; i < order.length; i++) {
+      target[i] = source[order[i]];
     }
   }
 }

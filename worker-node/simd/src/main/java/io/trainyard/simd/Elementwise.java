@@ -22,6 +22,13 @@ final class Elementwise {
     }
   }
 
+  static void addMultiple(float factor, float[] source, float[] sum, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector term = FloatVector.fromArray(FLOATS, source, i).mul(factor);
+      FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);
+    }
+  }
+
   static void multiply(float[] factors, float[] values, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, factors, i);

@@ -92,9 +92,5 @@ final class Matrix {
     float[] row(int row) {
       return matrix.rows[firstRow + row];
     }
-
-    Block right(int columns) {
-      return new Block(matrix, firstRow, column + columns);
-    }
   }
 }

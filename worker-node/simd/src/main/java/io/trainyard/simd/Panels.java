@@ -11,11 +11,10 @@ import jdk.incubator.vector.FloatVector;
  * The right factor of matrix products, packed into panels that are as wide as a {@link Tile} and
  * stay in the processor's first cache. Not thread-safe.
  *
- * <p>OpenBLAS has the faster innermost loop, but loses more than that: it needs native copies of
- * its factors, and packs the weights again for each step of an LSTM.
+ * <p>OpenBLAS is no faster. It also needs native copies of its factors, and packs the weights again
+ * for each step of an LSTM.
  */
 final class Panels {
-  /** Sums are rounded after each panel, so its depth must not depend on the processor. */
   private static final int MOST_DEPTH = 160;
 
   private final Tile tile = new Tile();
@@ -90,14 +89,14 @@ final class Panels {
    * @param add whether to add the product to the result instead of replacing it
    */
   void multiply(Block left, int rows, Block result, boolean add) {
+    tile.select(left, result);
     for (int from = 0; from < height; from += depth) {
+      tile.leftColumn = left.column() + from;
+      tile.adds = add || from > 0;
       for (int i = 0; i < across; i++) {
-        Tile.Panel panel =
-            new Tile.Panel(
-                panels[from / depth * across + i],
-                Math.min(depth, height - from),
-                width - i * WIDTH);
-        tile.multiply(left.right(from), rows, panel, result.right(i * WIDTH), add || from > 0);
+        tile.resultColumn = result.column() + i * WIDTH;
+        float[] panel = panels[from / depth * across + i];
+        tile.multiply(rows, panel, Math.min(depth, height - from), width - i * WIDTH);
       }
     }
   }

@@ -52,6 +52,12 @@ public final class SimdNetwork {
     return heapNumbers(Tile.HEIGHT) <= MOST_NUMBERS;
   }
 
+  /** Whether its parameters are in this very buffer. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean uses(FloatBuffer numbers) {
+    return parameters == numbers;
+  }
+
   private long heapNumbers(int items) {
     return (long) items * inputs
         + layers.stream().mapToLong(layer -> layer.heapNumbers(items)).sum();

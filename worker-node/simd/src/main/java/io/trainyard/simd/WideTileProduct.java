@@ -1,50 +1,51 @@
 package io.trainyard.simd;
 
 import static io.trainyard.simd.Tile.WIDTH;
+import static io.trainyard.simd.Tile.ZEROS;
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for a {@link Tile} that is four vectors wide. Its sums fill 24 of the 32
- * registers of AVX-512. It is a third faster than the narrow one, because the loop's own
- * instructions count half as much.
+ * The innermost loop for a {@link Tile} that is four vectors wide. Its sums and factors fill 24 of
+ * the 32 registers of AVX-512.
  */
 final class WideTileProduct {
   private WideTileProduct() {}
 
-  static void compute(float[][] left, int row, int from, float[] panel, int depth, float[] sums) {
-    float[] left0 = left[row];
-    float[] left1 = left[row + 1];
-    float[] left2 = left[row + 2];
-    float[] left3 = left[row + 3];
-    float[] left4 = left[row + 4];
-    float[] left5 = left[row + 5];
-    FloatVector a0 = FloatVector.zero(FLOATS);
-    FloatVector b0 = a0;
-    FloatVector c0 = a0;
-    FloatVector d0 = a0;
-    FloatVector a1 = a0;
-    FloatVector b1 = a0;
-    FloatVector c1 = a0;
-    FloatVector d1 = a0;
-    FloatVector a2 = a0;
-    FloatVector b2 = a0;
-    FloatVector c2 = a0;
-    FloatVector d2 = a0;
-    FloatVector a3 = a0;
-    FloatVector b3 = a0;
-    FloatVector c3 = a0;
-    FloatVector d3 = a0;
-    FloatVector a4 = a0;
-    FloatVector b4 = a0;
-    FloatVector c4 = a0;
-    FloatVector d4 = a0;
-    FloatVector a5 = a0;
-    FloatVector b5 = a0;
-    FloatVector c5 = a0;
-    FloatVector d5 = a0;
+  static void compute(Tile tile, int row, float[] panel, int depth) {
+    int from = tile.leftColumn;
+    int column = tile.resultColumn;
+    int start = tile.adds ? column : 0;
+    float[] left0 = tile.left[tile.leftRow + row];
+    float[] left1 = tile.left[tile.leftRow + row + 1];
+    float[] left2 = tile.left[tile.leftRow + row + 2];
+    float[] left3 = tile.left[tile.leftRow + row + 3];
+    float[] result0 = tile.result[tile.resultRow + row];
+    float[] result1 = tile.result[tile.resultRow + row + 1];
+    float[] result2 = tile.result[tile.resultRow + row + 2];
+    float[] result3 = tile.result[tile.resultRow + row + 3];
+    float[] sums = tile.adds ? result0 : ZEROS;
+    FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b0 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c0 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d0 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.adds ? result1 : ZEROS;
+    FloatVector a1 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b1 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c1 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d1 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.adds ? result2 : ZEROS;
+    FloatVector a2 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b2 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c2 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d2 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
+    sums = tile.adds ? result3 : ZEROS;
+    FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
+    FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
+    FloatVector c3 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
+    FloatVector d3 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
     for (int i = 0; i < depth; i++) {
       int at = i * WIDTH;
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
@@ -71,40 +72,22 @@ final class WideTileProduct {
       b3 = x.fma(b, b3);
       c3 = x.fma(c, c3);
       d3 = x.fma(d, d3);
-      x = FloatVector.broadcast(FLOATS, left4[from + i]);
-      a4 = x.fma(a, a4);
-      b4 = x.fma(b, b4);
-      c4 = x.fma(c, c4);
-      d4 = x.fma(d, d4);
-      x = FloatVector.broadcast(FLOATS, left5[from + i]);
-      a5 = x.fma(a, a5);
-      b5 = x.fma(b, b5);
-      c5 = x.fma(c, c5);
-      d5 = x.fma(d, d5);
     }
-    a0.intoArray(sums, 0);
-    b0.intoArray(sums, LANES);
-    c0.intoArray(sums, 2 * LANES);
-    d0.intoArray(sums, 3 * LANES);
-    a1.intoArray(sums, WIDTH);
-    b1.intoArray(sums, WIDTH + LANES);
-    c1.intoArray(sums, WIDTH + 2 * LANES);
-    d1.intoArray(sums, WIDTH + 3 * LANES);
-    a2.intoArray(sums, 2 * WIDTH);
-    b2.intoArray(sums, 2 * WIDTH + LANES);
-    c2.intoArray(sums, 2 * WIDTH + 2 * LANES);
-    d2.intoArray(sums, 2 * WIDTH + 3 * LANES);
-    a3.intoArray(sums, 3 * WIDTH);
-    b3.intoArray(sums, 3 * WIDTH + LANES);
-    c3.intoArray(sums, 3 * WIDTH + 2 * LANES);
-    d3.intoArray(sums, 3 * WIDTH + 3 * LANES);
-    a4.intoArray(sums, 4 * WIDTH);
-    b4.intoArray(sums, 4 * WIDTH + LANES);
-    c4.intoArray(sums, 4 * WIDTH + 2 * LANES);
-    d4.intoArray(sums, 4 * WIDTH + 3 * LANES);
-    a5.intoArray(sums, 5 * WIDTH);
-    b5.intoArray(sums, 5 * WIDTH + LANES);
-    c5.intoArray(sums, 5 * WIDTH + 2 * LANES);
-    d5.intoArray(sums, 5 * WIDTH + 3 * LANES);
+    a0.intoArray(result0, column);
+    b0.intoArray(result0, column + LANES);
+    c0.intoArray(result0, column + 2 * LANES);
+    d0.intoArray(result0, column + 3 * LANES);
+    a1.intoArray(result1, column);
+    b1.intoArray(result1, column + LANES);
+    c1.intoArray(result1, column + 2 * LANES);
+    d1.intoArray(result1, column + 3 * LANES);
+    a2.intoArray(result2, column);
+    b2.intoArray(result2, column + LANES);
+    c2.intoArray(result2, column + 2 * LANES);
+    d2.intoArray(result2, column + 3 * LANES);
+    a3.intoArray(result3, column);
+    b3.intoArray(result3, column + LANES);
+    c3.intoArray(result3, column + 2 * LANES);
+    d3.intoArray(result3, column + 3 * LANES);
   }
 }

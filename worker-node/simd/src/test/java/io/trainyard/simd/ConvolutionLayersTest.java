@@ -20,10 +20,17 @@ class ConvolutionLayersTest {
           new ConvolutionShape(
               random.nextInt(10, 16),
               random.nextInt(10, 16),
-              random.nextInt(1, 5),
+              random.nextInt(1, seed % 2 == 0 ? 5 : 20),
               random.nextInt(1, 36));
       assertEqualsDefinition(shape, random.nextInt(1, 36), () -> random.nextInt(-1, 2));
     }
+  }
+
+  @Test
+  void equalsTheDefinitionForMoreChannelsThanAPanelHas() {
+    SplittableRandom random = new SplittableRandom(1);
+
+    assertEqualsDefinition(new ConvolutionShape(10, 10, 170, 5), 3, () -> random.nextInt(-1, 2));
   }
 
   @Test

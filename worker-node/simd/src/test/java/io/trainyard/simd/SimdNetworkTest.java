@@ -26,7 +26,7 @@ class SimdNetworkTest {
     builder.addDropout(0.7);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(-1574209938);
+    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(-1868867295);
   }
 
   @Test
@@ -37,7 +37,7 @@ class SimdNetworkTest {
     builder.addLstm(9, true);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(), parameters, 20)).isEqualTo(-1156093579);
+    assertThat(hashAfterLearning(builder.build(), parameters, 20)).isEqualTo(-351814428);
   }
 
   @Test

@@ -9,7 +9,14 @@ import java.util.List;
  * Thread-safe as long as nobody changes the array, which is not copied.
  */
 public final class Chunk {
-  private static final float BYTE_SCALE = 1f / 255f;
+  /** Each byte as a float from 0 to 1. The JVM converts several times more slowly. */
+  private static final float[] SCALED = new float[256];
+
+  static {
+    for (int value = 0; value < SCALED.length; value++) {
+      SCALED[value] = value * (1f / 255f);
+    }
+  }
 
   private final byte[] raw;
   private final NumberFormat format;
@@ -81,7 +88,7 @@ public final class Chunk {
       return;
     }
     for (int i = 0; i < order.length; i++) {
-      into[offset + i] = (raw[from + order[i]] & 0xFF) * BYTE_SCALE;
+      into[offset + i] = SCALED[raw[from + order[i]] & 0xFF];
     }
   }
 
@@ -92,7 +99,7 @@ public final class Chunk {
     }
     int from = start(index) + ChunkSize.LABEL_BYTES;
     for (int i = 0; i < into.length; i++) {
-      into[i] = (raw[from + i] & 0xFF) * BYTE_SCALE;
+      into[i] = SCALED[raw[from + i] & 0xFF];
     }
   }
 

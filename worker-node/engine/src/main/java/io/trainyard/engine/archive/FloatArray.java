@@ -55,6 +55,11 @@ public final class FloatArray {
     return values.capacity();
   }
 
+  /** The live values; use only absolute positions, and not after {@link #release}. */
+  public FloatBuffer buffer() {
+    return values;
+  }
+
   public FloatArray copy() {
     FloatArray copy = allocate(length());
     copy.set(this);
@@ -81,11 +86,14 @@ public final class FloatArray {
   }
 
   /** Copies all values of an array of the same length. */
+  @SuppressWarnings("ReferenceEquality")
   public void set(FloatArray from) {
     try {
       requireMemory();
       from.requireMemory();
-      values.duplicate().put(from.values.duplicate());
+      if (from.values != values) {
+        values.duplicate().put(from.values.duplicate());
+      }
     } finally {
       Reference.reachabilityFence(from);
       Reference.reachabilityFence(this);

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes with the parameters and the optimizer's state of a DL4J network. Not thread-safe. */
 sealed interface Computation permits SimdComputation, Dl4jComputation {
+  NetworkNumbers numbers();
+
   /** Returns the answers, item by item. */
   float[] predict(Batch batch);
 

@@ -18,6 +18,7 @@ final class Dl4jComputation implements Computation {
   private static final int SCORE_INTERVAL = 10;
 
   private final MultiLayerNetwork network;
+  private final NetworkNumbers numbers;
   private final UpdaterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
@@ -26,8 +27,14 @@ final class Dl4jComputation implements Computation {
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
     this.groups = new UpdaterGroups(network, learningRate);
     this.network = network;
+    this.numbers = new NetworkNumbers(network, /* fast= */ false);
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
+  }
+
+  @Override
+  public NetworkNumbers numbers() {
+    return numbers;
   }
 
   @Override

@@ -10,13 +10,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.bytedeco.javacpp.FloatPointer;
 import org.deeplearning4j.nn.api.Updater;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
-import org.nd4j.linalg.factory.Nd4j;
 
 /**
  * A neural network that can learn and predict. Not thread-safe. With the same layout, seed and
@@ -37,11 +35,10 @@ public final class Network implements LearningNetwork {
     this.learningRate = hyperparameters.learningRate();
     this.network = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
     network.init();
+    Optional<SimdComputation> simd =
+        fast ? SimdComputation.of(network, layout, hyperparameters) : Optional.empty();
     this.computation =
-        (fast
-                ? SimdComputation.of(network, layout, hyperparameters)
-                : Optional.<Computation>empty())
-            .orElseGet(() -> new Dl4jComputation(network, layout, learningRate));
+        simd.isPresent() ? simd.get() : new Dl4jComputation(network, layout, learningRate);
   }
 
   /**
@@ -195,17 +192,15 @@ public final class Network implements LearningNetwork {
 
   /** The parameters without a copy. */
   FloatArray liveParameters() {
-    return live(network.params());
+    return computation.numbers().parameters();
   }
 
   /** The state without a copy: it changes with the next step and ends with this network. */
   @Override
   public NetworkState liveState() {
+    FloatArray updater = computation.numbers().state();
     return new NetworkState(
-        liveParameters(),
-        live(network.getUpdater().getStateViewArray()),
-        network.getIterationCount(),
-        network.getEpochCount());
+        liveParameters(), updater, network.getIterationCount(), network.getEpochCount());
   }
 
   /**
@@ -216,10 +211,10 @@ public final class Network implements LearningNetwork {
   @Override
   public void restore(NetworkState state) {
     restoreParameters(state.parameters());
-    INDArray updater = network.getUpdater().getStateViewArray();
+    FloatArray updater = computation.numbers().state();
     if (state.updater().length() > 0) {
       checkLength("updater state", state.updater().length(), updater.length());
-      write(state.updater(), updater);
+      updater.set(state.updater());
     }
     network.setIterationCount(state.iteration());
     network.setEpochCount(state.epoch());
@@ -232,7 +227,7 @@ public final class Network implements LearningNetwork {
    */
   public void restoreParameters(FloatArray parameters) {
     checkLength("parameters", parameters.length(), parameterCount());
-    write(parameters, network.params());
+    liveParameters().set(parameters);
   }
 
   /** Frees the native memory at once; the network cannot be used afterwards. */
@@ -278,25 +273,7 @@ public final class Network implements LearningNetwork {
     return stock.toJson();
   }
 
-  /** The numbers of a row where they are, if possible; ND4J would copy them number by number. */
-  private static FloatArray live(INDArray row) {
-    return isWholeBuffer(row)
-        ? FloatArray.at(new FloatPointer(row.data().pointer()), Math.toIntExact(row.length()))
-        : FloatArray.of(row.dup().data().asFloat());
-  }
-
-  private static void write(FloatArray values, INDArray row) {
-    if (isWholeBuffer(row)) {
-      live(row).set(values);
-    } else {
-      row.assign(Nd4j.create(values.toArray(), row.shape()));
-    }
-  }
-
-  static boolean isWholeBuffer(INDArray row) {
-    return row.offset() == 0 && row.data().length() == row.length();
-  }
-
+  /** Its arrays may be out of date: see {@link NetworkNumbers}. */
   MultiLayerNetwork dl4j() {
     return network;
   }

@@ -9,19 +9,17 @@ import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetwork.LearningMemory;
 import java.lang.ref.SoftReference;
-import java.nio.FloatBuffer;
 import java.util.Optional;
-import org.bytedeco.javacpp.FloatPointer;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** The fast path: the layers of module simd, on the native memory of the DL4J network. */
+/** The fast path: the layers of module simd, on the numbers of a DL4J network. */
 final class SimdComputation implements Computation {
   private final MultiLayerNetwork network;
   private final NetworkLayout layout;
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
+  private final NetworkNumbers numbers;
   private final UpdaterGroups groups;
 
   /** The layers hold only working memory, which the many idle models of a master must give back. */
@@ -30,6 +28,7 @@ final class SimdComputation implements Computation {
   private SimdComputation(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
+    this.numbers = new NetworkNumbers(network, /* fast= */ true);
     this.layout = layout;
     this.target = layout.target();
     this.groups = new UpdaterGroups(network, settings.learningRate());
@@ -38,12 +37,17 @@ final class SimdComputation implements Computation {
   }
 
   /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */
-  static Optional<Computation> of(
+  static Optional<SimdComputation> of(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
     SimdComputation computation = new SimdComputation(network, layout, settings);
     return SimdAvailability.isAvailable()
         ? computation.newLayers().filter(SimdNetwork::fitsIntoHeap).map(fitting -> computation)
         : Optional.empty();
+  }
+
+  @Override
+  public NetworkNumbers numbers() {
+    return numbers;
   }
 
   @Override
@@ -68,9 +72,10 @@ final class SimdComputation implements Computation {
           System.arraycopy(output, 0, answers, item * outputs, outputs);
           loss[0] += target.lossAndError(batch, item, weight, output);
         };
+    // First, because it may move the parameters.
+    LearningMemory memory = memory();
     layers()
-        .learn(
-            batch.features(), batch.items(), settings.seed(), error, nextStep(settings), memory());
+        .learn(batch.features(), batch.items(), settings.seed(), error, nextStep(settings), memory);
     network.setIterationCount(network.getIterationCount() + 1);
     return new Step(loss[0] / batch.items(), target.score(batch, answers));
   }
@@ -88,13 +93,12 @@ final class SimdComputation implements Computation {
 
   private LearningMemory memory() {
     return new LearningMemory(
-        numbers(network.getUpdater().getStateViewArray()),
-        numbers(network.getFlattenedGradients()));
+        numbers.state().buffer(), NetworkNumbers.of(network.getFlattenedGradients()).buffer());
   }
 
   private SimdNetwork layers() {
     SimdNetwork kept = layers.get();
-    if (kept == null) {
+    if (kept == null || !kept.uses(numbers.parameters().buffer())) {
       kept = newLayers().orElseThrow();
       layers = new SoftReference<>(kept);
     }
@@ -103,13 +107,6 @@ final class SimdComputation implements Computation {
 
   private Optional<SimdNetwork> newLayers() {
     return SimdLayers.of(
-        network.getLayerWiseConfigurations(), layout.networkShape(), numbers(network.params()));
-  }
-
-  private static FloatBuffer numbers(INDArray row) {
-    if (!Network.isWholeBuffer(row)) {
-      throw new IllegalStateException("DL4J keeps these numbers in a part of another array");
-    }
-    return new FloatPointer(row.data().pointer()).position(0).capacity(row.length()).asBuffer();
+        network.getLayerWiseConfigurations(), layout.networkShape(), numbers.parameters().buffer());
   }
 }

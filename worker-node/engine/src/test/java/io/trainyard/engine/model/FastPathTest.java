@@ -50,6 +50,7 @@ class FastPathTest {
           """
           MLP  | 28 | 27 | 1 | 12  | {}
           MLP  | 33 | 34 | 1 | 300 | {"units":[101,1,7],"weightDecay":0.1}
+          MLP  | 33 | 34 | 1 | 12  | {"units":[901]}
           MLP  | 1  | 2  | 1 | 300 | {"units":[9],"optimizer":"sgd"}
           MLP  | 1  | 5  | 1 | 300 | {"units":[21,9],"recipe":"tabular","weightDecay":0.1}
           MLP  | 9  | 11 | 1 | 12  | {"units":[100,7],"recipe":"tabular","optimizer":"adamw","weightDecay":0.5}
@@ -115,6 +116,21 @@ class FastPathTest {
       assertThat(meanDistance(fast.parameters(), dl4j.parameters())).isLessThan(2e-7);
       assertThat(fast.iteration()).isEqualTo(dl4j.iteration());
     }
+  }
+
+  /** The first step moves the parameters of a small network to the heap. */
+  @ParameterizedTest
+  @EnumSource
+  void predictsWithWhatItHasLearnedSinceAnEarlierPrediction(ModelType model) {
+    Network network = RandomBatches.network(model);
+    Batch batch = RandomBatches.batch(network, 5, 1);
+    float[] before = network.predict(batch);
+
+    network.learn(batch);
+
+    Network copy = RandomBatches.network(model);
+    copy.restoreParameters(network.copyParameters());
+    assertThat(network.predict(batch)).isNotEqualTo(before).isEqualTo(copy.predict(batch));
   }
 
   @Test

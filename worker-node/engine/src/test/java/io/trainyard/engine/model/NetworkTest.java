@@ -105,6 +105,7 @@ class NetworkTest {
     network.release();
 
     assertThat(arrays).allMatch(INDArray::wasClosed);
+    assertThatThrownBy(network::parameterHash).hasMessage("the network was released");
   }
 
   @Test

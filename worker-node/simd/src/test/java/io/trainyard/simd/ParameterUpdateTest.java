@@ -1,0 +1,66 @@
+package io.trainyard.simd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.simd.OptimizerStep.Group;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ParameterUpdateTest {
+  private static final int COUNT = 6_000;
+  private static final List<Group> GROUPS =
+      List.of(new Group(0, 2_501, 1), new Group(2_501, COUNT, 3));
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  static List<OptimizerStep.Rule> rules() {
+    return List.of(new OptimizerStep.Adam(0.9, 0.999, 1e-8, 2), new OptimizerStep.Nesterov(0.9));
+  }
+
+  /** Pieces end anywhere within a vector, and must leave their neighbours alone. */
+  @ParameterizedTest
+  @MethodSource("rules")
+  void changesNumbersInTheHeapLikeThoseInNativeMemory(OptimizerStep.Rule rule) {
+    FloatBuffer values = numbers(COUNT);
+    FloatBuffer state = numbers(2 * COUNT);
+    FloatBuffer nativeValues = nativeCopy(values);
+    FloatBuffer nativeState = nativeCopy(state);
+    for (int i = 0; i < 40; i++) {
+      OptimizerStep step = new OptimizerStep(rule, 0.01, i, 0.01, 0.1, GROUPS);
+      int first = GROUPS.get(i % 2).first() + random.nextInt(100);
+      int length = random.nextInt(1, i % 3 == 0 ? 2_400 : 40);
+      float[] gradient = numbers(length + 3).array();
+      float last = values.get(first + length - 1);
+      float next = values.get(first + length);
+
+      new ParameterUpdate(values, state, step, 7).accept(first, gradient, 3, length, i < 30);
+      new ParameterUpdate(nativeValues, nativeState, step, 7)
+          .accept(first, gradient, 3, length, i < 30);
+
+      assertThat(values.get(first + length - 1)).isNotEqualTo(last);
+      assertThat(values.get(first + length)).isEqualTo(next);
+      assertThat(values.mismatch(nativeValues)).isEqualTo(-1);
+      assertThat(state.mismatch(nativeState)).isEqualTo(-1);
+    }
+  }
+
+  private FloatBuffer numbers(int length) {
+    FloatBuffer numbers = FloatBuffer.allocate(length);
+    for (int i = 0; i < length; i++) {
+      numbers.put(i, random.nextFloat());
+    }
+    return numbers;
+  }
+
+  private static FloatBuffer nativeCopy(FloatBuffer numbers) {
+    return ByteBuffer.allocateDirect(numbers.limit() * Float.BYTES)
+        .order(ByteOrder.nativeOrder())
+        .asFloatBuffer()
+        .put(0, numbers.array());
+  }
+}
