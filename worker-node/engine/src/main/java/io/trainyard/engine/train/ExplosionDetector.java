@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.engine.targets.EvaluationResult;
+import java.util.Objects;
 
 /**
  * Tells a loss that has exploded from one with a spike. An exploded loss stays finite, because that
@@ -14,7 +15,14 @@ final class ExplosionDetector {
   /** Shares of the loss of guessing. Huge steps kill all units, and the network guesses again. */
   private static final double LEARNED = 0.4;
 
+  private static final double IMPROVED = 0.8;
   private static final double FORGOTTEN = 0.9;
+
+  /**
+   * Single batches of a network that has only improved are often as bad as guessing. So they count
+   * as high only while high batches are already ahead by this many.
+   */
+  private static final int ONSET = 3;
 
   /** Adam's first steps on large pictures make a spike of about ten iterations. */
   static final int SPIKE = 10;
@@ -24,6 +32,7 @@ final class ExplosionDetector {
   private final double guessing;
   private double recentMean;
   private boolean learned;
+  private boolean improved;
   private int highBatches;
 
   /**
@@ -36,25 +45,29 @@ final class ExplosionDetector {
     double before = lastLoss > 0 ? lastLoss : guessing;
     double weight = Math.pow(1 - 1.0 / EXPLOSION, (double) epoch.iterations());
     this.learned = before < LEARNED * guessing;
+    this.improved = before < IMPROVED * guessing;
     this.recentMean = weight * before + (1 - weight) * epoch.meanLoss();
   }
 
   /** What it knows. The jobs of a fold pass it on, because one can be shorter than an explosion. */
   FoldProgress.RecentLosses knowledge() {
-    return new FoldProgress.RecentLosses(recentMean, learned, highBatches);
+    return new FoldProgress.RecentLosses(recentMean, learned, improved, highBatches);
   }
 
   void restore(FoldProgress.RecentLosses known) {
     recentMean = known.mean();
     learned = known.learned();
+    improved = Objects.requireNonNullElse(known.improved(), improved);
     highBatches = known.highBatches();
   }
 
   void add(double lossOfBatch) {
     learned |= recentMean < LEARNED * guessing;
+    improved |= recentMean < IMPROVED * guessing;
     recentMean += (lossOfBatch - recentMean) / EXPLOSION;
+    boolean guessingCounts = learned || (improved && highBatches >= ONSET);
     boolean high =
-        isFarAboveGuessing(lossOfBatch) || (learned && lossOfBatch > FORGOTTEN * guessing);
+        isFarAboveGuessing(lossOfBatch) || (guessingCounts && lossOfBatch > FORGOTTEN * guessing);
     highBatches = Math.max(0, highBatches + (high ? 1 : -1));
   }
 

@@ -14,8 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record FoldProgress(
     TrainingProgress training, List<BestEpoch> halves, int answers, @Nullable RecentLosses losses) {
-  /** See {@link ExplosionDetector}. */
-  public record RecentLosses(double mean, boolean learned, int highBatches) {}
+  /**
+   * See {@link ExplosionDetector}.
+   *
+   * @param improved null in older checkpoints
+   */
+  public record RecentLosses(
+      double mean, boolean learned, @Nullable Boolean improved, int highBatches) {}
 
   public FoldProgress {
     Objects.requireNonNull(training, "training");

@@ -11,16 +11,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An epoch has 100 iterations. */
 class DivergenceTest implements TrainingListener {
   private final Map<Long, NetworkState> stateAfter = new HashMap<>();
   private long lastCheckpoint;
-  private int steps;
+  private int iterations;
 
   @ParameterizedTest
   @CsvSource({"1, last", "2, last", "1, best"})
@@ -37,6 +39,33 @@ class DivergenceTest implements TrainingListener {
     NetworkState best = Objects.requireNonNull(stateAfter.get(kept.iteration()));
     assertThat(kept.state().network().parameters()).isEqualTo(best.parameters());
     assertThat(kept.state().network().updater()).isEqualTo(best.updater());
+  }
+
+  /** The loss often falls back to that of guessing before it has been far above it for long. */
+  @ParameterizedTest
+  @ValueSource(longs = {31, 51, 81})
+  void anExplosionEarlyInTheTrainingIsFoundWithEverySeed(long iteration) throws IOException {
+    for (int seed = 1; seed <= 12; seed++) {
+      TrainingJob job = SmallJobs.of(3_200, new Hyperparameters(1, 32, 0.01, seed));
+
+      assertThat(train(steered(job, iteration), 1))
+          .as("seed %d", seed)
+          .isInstanceOf(TrainingOutcome.Diverged.class);
+    }
+  }
+
+  @Test
+  void aNetworkThatIsLittleBetterThanGuessingSurvivesBadBatchesAndShortSpikes() {
+    double guessing = Math.log(2);
+    ExplosionDetector detector =
+        new ExplosionDetector(guessing, 0.75 * guessing, new EpochProgress(0, 0, 0, 0));
+    SplittableRandom random = new SplittableRandom(1);
+
+    for (int i = 1; i <= 20_000; i++) {
+      detector.add(i % 500 < 4 ? 9 : guessing * random.nextGaussian(0.75, 0.25));
+
+      assertThat(detector.hasExploded(false)).isFalse();
+    }
   }
 
   @Test
@@ -114,13 +143,13 @@ class DivergenceTest implements TrainingListener {
   }
 
   @ParameterizedTest
-  @CsvSource({"50, 50", "70,"})
+  @CsvSource({"150, 150", "160,"})
   void resumedParametersAreKeptOnlyIfTheyHaveNotExploded(int pause, @Nullable Long kept)
       throws IOException {
-    TrainingJob job = steered(job(2, 0.01, Map.of()), 51);
+    TrainingJob job = steered(job(3, 0.01, Map.of()), 151);
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
-            new Trainer(System::nanoTime).train(job, this, () -> steps >= pause);
+            new Trainer(System::nanoTime).train(job, this, () -> iterations >= pause);
 
     TrainingOutcome.Diverged diverged =
         diverged(job.resumingFrom(stopped.training().copyState(), job.recordedSteering()));
@@ -165,7 +194,7 @@ class DivergenceTest implements TrainingListener {
 
   @Override
   public void stepDone(TrainingPhase phase) {
-    steps++;
+    iterations += phase == TrainingPhase.TRAIN ? 1 : 0;
   }
 
   @Override

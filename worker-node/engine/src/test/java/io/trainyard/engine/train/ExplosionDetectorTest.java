@@ -1,8 +1,12 @@
 package io.trainyard.engine.train;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
+import java.io.IOException;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ExplosionDetectorTest {
@@ -15,6 +19,29 @@ class ExplosionDetectorTest {
   @Test
   void findsANetworkThatGuessesAgainAfterItHasLearned() {
     assertThat(alarm(10, i -> i <= 500 ? 0.1 : 2.3)).isEqualTo(530);
+  }
+
+  @Test
+  void aLaterJobOfAFoldFindsTheExplosionThatBeganInAnEarlierOne() {
+    ExplosionDetector earlier = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
+    IntStream.range(0, 50).forEach(i -> earlier.add(i < 40 ? 1.2 : 20));
+    ExplosionDetector later = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
+
+    later.restore(earlier.knowledge());
+    IntStream.range(0, 20).forEach(i -> later.add(2.3));
+
+    assertThat(later.hasExploded(false)).isTrue();
+  }
+
+  @Test
+  void readsWhatOlderCheckpointsKnow() throws IOException {
+    byte[] stored = "{\"mean\":0.5,\"learned\":true,\"highBatches\":29}".getBytes(UTF_8);
+    ExplosionDetector detector = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
+
+    detector.restore(Json.read(stored, FoldProgress.RecentLosses.class));
+    detector.add(2.3);
+
+    assertThat(detector.hasExploded(false)).isTrue();
   }
 
   @Test
