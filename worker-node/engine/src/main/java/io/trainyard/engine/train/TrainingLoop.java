@@ -186,7 +186,7 @@ final class TrainingLoop implements RunningTraining {
     }
     if (splitEvaluator
         .evaluate(
-            job.validation(), TrainingPhase.TEST, sample.collectInto(heldOut, Split.VALIDATION))
+            job.validation(), TrainingPhase.VALIDATE, sample.collectInto(heldOut, Split.VALIDATION))
         .isEmpty()) {
       return new TrainingOutcome.Stopped(this);
     }

@@ -108,7 +108,7 @@ class SteeringTest {
             TrainingPhase.TRAIN,
             TrainingPhase.VALIDATE,
             TrainingPhase.TEST,
-            TrainingPhase.TEST);
+            TrainingPhase.VALIDATE);
   }
 
   @Test

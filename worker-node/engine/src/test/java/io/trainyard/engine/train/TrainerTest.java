@@ -68,6 +68,18 @@ class TrainerTest {
   }
 
   @Test
+  void timesOnlyTheTestSplitAsTheTest() throws IOException {
+    assertThat(testSeconds(digits(600, 3))).isEqualTo(testSeconds(held));
+  }
+
+  private double testSeconds(InMemorySplitData validation) throws IOException {
+    Hyperparameters settings = new Hyperparameters(1, 32, 0.001, 5);
+    TrainingJob job = TrainingJob.of(layout(ModelType.MLP), settings, training, validation, held);
+    TrainingOutcome outcome = trainer.train(job, new RecordingListener(), StopSignal.none());
+    return ((TrainingOutcome.Finished) outcome).phaseTimes().test();
+  }
+
+  @Test
   void stopsBeforeTheNextIteration() throws IOException {
     RecordingListener listener = new RecordingListener();
 
