@@ -15,8 +15,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
@@ -45,8 +49,11 @@ public final class TelemetrySender implements AutoCloseable {
    */
   public static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Too short to notice in a chart, and it saves nine of ten requests to the brokers. */
-  private static final Duration LINGER = Duration.ofMillis(40);
+  /**
+   * Charts still move five times a second. Each request wakes the brokers, every node and
+   * Cassandra; twenty of them a second take a third of a core from the training.
+   */
+  private static final Duration LINGER = Duration.ofMillis(200);
 
   private static final Duration POSITION_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -57,6 +64,11 @@ public final class TelemetrySender implements AutoCloseable {
   private final Map<Topics, Counter> sent = new EnumMap<>(Topics.class);
   private final Map<Topics, Counter> lost = new EnumMap<>(Topics.class);
   private final Thread sender;
+
+  /** A flush blocks while Kafka is down, and later entries must not wait behind it. */
+  private final ExecutorService flusher =
+      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("telemetry-flush", task));
+
   private volatile boolean closing;
 
   private sealed interface QueueItem {
@@ -102,6 +114,12 @@ public final class TelemetrySender implements AutoCloseable {
     return endPosition(KeyPartitioner.topicPartitionOf(Topics.LOGS, runId));
   }
 
+  /** Sends the earlier entries without waiting for more. Does not block. */
+  public void sendNow() {
+    // A full queue is being sent anyway.
+    var unused = queue.offer(new QueueItem.FlushMarker(new CountDownLatch(1)));
+  }
+
   /**
    * Waits until every earlier entry was acknowledged or dropped.
    *
@@ -125,6 +143,7 @@ public final class TelemetrySender implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     sender.interrupt();
+    flusher.shutdownNow();
     producer.close(Duration.ZERO);
     admin.close(Duration.ZERO);
   }
@@ -154,11 +173,12 @@ public final class TelemetrySender implements AutoCloseable {
         if (queueItem instanceof QueueItem.QueuedRecord queuedRecord) {
           send(queuedRecord);
         } else if (queueItem instanceof QueueItem.FlushMarker flushMarker) {
-          producer.flush();
-          flushMarker.reached.countDown();
+          var unused =
+              CompletableFuture.runAsync(producer::flush, flusher)
+                  .thenRun(flushMarker.reached::countDown);
         }
       }
-    } catch (InterruptedException | InterruptException e) {
+    } catch (InterruptedException | InterruptException | RejectedExecutionException e) {
       LOG.debug("The telemetry sender ends");
     }
   }

@@ -149,6 +149,8 @@ final class CheckpointSaver {
   }
 
   private void store(TrainingSnapshot copy, boolean epochEnded, long start) {
+    // An attempt that resumes from this checkpoint does not repeat the points before it.
+    resources.telemetry().sendNow();
     TrainingCheckpoint checkpoint =
         TrainingCheckpoint.of(attemptSpec.runId(), attemptSpec.attempt(), provenance, copy);
     Map<String, String> attributes =

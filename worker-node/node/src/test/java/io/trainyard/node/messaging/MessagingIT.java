@@ -369,6 +369,7 @@ class MessagingIT {
           .atMost(SOON.multipliedBy(3))
           .untilAsserted(MessagingIT::reportsTheOutageWithinFiveSeconds);
       long start = System.nanoTime();
+      telemetry.sendNow();
       for (int i = 2; i <= 50_001; i++) {
         telemetry.sendMetric(point("run-9", i));
       }
