@@ -10,7 +10,10 @@ public interface LearningNetwork {
   /** Copies everything that learning changes. */
   NetworkState state();
 
-  /** The state without a copy, only to be read: it changes with the next step. */
+  /**
+   * The state without a copy: it changes with the next step. Whoever writes into it must then
+   * {@link #restore} it, which costs nothing.
+   */
   NetworkState liveState();
 
   /** Restores a copy; learning continues as if it had never stopped. */

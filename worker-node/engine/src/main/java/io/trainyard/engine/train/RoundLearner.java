@@ -177,11 +177,8 @@ public final class RoundLearner implements AutoCloseable {
       }
       NetworkState own = network.liveState();
       mean.endShare(own);
-      // The round no longer needs its start, so the result is put together there.
-      start.updater().set(own.updater());
-      mean.writeTo(start);
-      network.restore(
-          new NetworkState(start.parameters(), start.updater(), own.iteration(), own.epoch()));
+      mean.writeTo(own);
+      network.restore(own);
       return true;
     }
 

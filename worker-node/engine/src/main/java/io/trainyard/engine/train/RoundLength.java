@@ -8,13 +8,15 @@ import io.trainyard.engine.model.NetworkLayout;
  * use of it takes in learning an item.
  */
 final class RoundLength {
-  /** Smaller networks are exchanged in milliseconds; their rounds are short for accuracy. */
+  /** Smaller networks are exchanged in milliseconds; the architecture fixes their rounds. */
   static final long LARGE_NETWORK = 3_000_000;
 
   /** The exchange is to take about a tenth of a round. */
   private static final double COST_OF_ROUND = 3_300;
 
   private static final double COST_OF_OPTIMIZER = 10;
+
+  /** Enough where an iteration of a large network takes long beside its exchange. */
   private static final int SHORTEST = 10;
 
   /** The workers' networks drift apart, and the curve and requests wait for the end of a round. */

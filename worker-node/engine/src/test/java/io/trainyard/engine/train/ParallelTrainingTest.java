@@ -152,13 +152,13 @@ class ParallelTrainingTest {
             trainer.train(
                 job,
                 new TrainingListener() {},
-                () -> calls.incrementAndGet() == 25,
+                () -> calls.incrementAndGet() == 45,
                 SteeringSource.none(),
                 helpers(job, 2, Behaviour.ANSWERS));
 
     TrainingJob rest = job.resumingFrom(stopped.training().copyState(), List.of());
 
-    assertThat(stopped.iteration()).isEqualTo(10);
+    assertThat(stopped.iteration()).isEqualTo(20);
     assertThat(hash(train(rest, helpers(rest, 2, Behaviour.ANSWERS)))).isEqualTo(whole);
   }
 
@@ -170,7 +170,7 @@ class ParallelTrainingTest {
         train(job, new LocalHelpers(job, round -> round == 0 ? 2 : 3, List.of(Behaviour.ANSWERS)));
 
     assertThat(finished.workers())
-        .containsExactly(new WorkerCountChange(1, 2), new WorkerCountChange(11, 3));
+        .containsExactly(new WorkerCountChange(1, 2), new WorkerCountChange(21, 3));
     assertThat(finished.iteration()).isEqualTo(43);
   }
 

@@ -86,7 +86,9 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   private static Stream<String> keysOf(String key) {
     int longest = (int) FoldLearner.MOST_PARAMETERS;
     Stream<String> pieces =
-        IntStream.range(0, ARRAYS).boxed().flatMap(index -> array(key, index, longest).keys());
+        IntStream.range(0, ARRAYS)
+            .boxed()
+            .flatMap(index -> array(key, index, longest).possibleKeys());
     return Stream.concat(Stream.of(key), pieces);
   }
 

@@ -44,7 +44,6 @@ public final class HelperSession implements Runnable {
   private volatile @Nullable Long lastWork;
   private long lastOffer;
   private volatile @Nullable HelperTraining training;
-  private @Nullable NetworkState buffer;
 
   public HelperSession(
       RunToHelp run,
@@ -172,13 +171,14 @@ public final class HelperSession implements Runnable {
     }
   }
 
-  /** Returns false if the round is over, or Redis has evicted a part of its network. */
+  /**
+   * Returns false if the round is over, or Redis has evicted a part of its network. The network is
+   * then a mixture until the next round replaces it.
+   */
   private boolean fetchStart(HelperMessage.Learn job, LearningNetwork network) {
-    if (buffer == null) {
-      buffer = network.state();
-    }
-    FloatArray parameters = buffer.parameters();
-    FloatArray moments = buffer.updater();
+    NetworkState live = network.liveState();
+    FloatArray parameters = live.parameters();
+    FloatArray moments = live.updater();
     boolean complete =
         keys.parameters(job.number(), parameters.length()).fetch(exchange, parameters::put)
             && keys.moments(job.number(), moments.length()).fetch(exchange, moments::put);
@@ -211,9 +211,6 @@ public final class HelperSession implements Runnable {
     stopped = true;
     if (training != null) {
       training.release().run();
-    }
-    if (buffer != null) {
-      buffer.release();
     }
   }
 }

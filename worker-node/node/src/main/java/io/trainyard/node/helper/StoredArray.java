@@ -20,13 +20,27 @@ record StoredArray(String prefix, int length) {
   /** What a run may have in Redis at a time: 400 MB of the 512 MB that it has by default. */
   static final long MOST_FLOATS = 100_000_000;
 
-  /** 4 MB. Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
-  static final int PIECE = 1_000_000;
+  /**
+   * 260 kB. Such pieces stay in the processor's cache, and Netty and Redis reuse their buffers for
+   * them, whereas each large piece costs fresh memory.
+   */
+  private static final int SMALL_PIECE = 65_000;
 
-  private static final int PIECES_IN_FLIGHT = 4;
+  /** 4 MB. */
+  private static final int LARGE_PIECE = 1_000_000;
+
+  /** Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
+  private static final int MOST_SMALL_PIECES = 32;
+
+  private static final int FLOATS_IN_FLIGHT = 4 * LARGE_PIECE;
 
   Stream<String> keys() {
     return IntStream.range(0, pieces()).mapToObj(this::key);
+  }
+
+  /** The keys that an array of any length up to this one's can have. */
+  Stream<String> possibleKeys() {
+    return IntStream.range(0, Math.max(pieces(), MOST_SMALL_PIECES)).mapToObj(this::key);
   }
 
   /** Copies floats from a position on to the start of an array. */
@@ -41,11 +55,11 @@ record StoredArray(String prefix, int length) {
       byte[] bytes = new byte[bytesOf(piece)];
       for (FloatBuffer floats = floats(bytes); floats.hasRemaining(); ) {
         int count = Math.min(BLOCK, floats.remaining());
-        values.get(piece * PIECE + floats.position(), block, count);
+        values.get(piece * pieceLength() + floats.position(), block, count);
         floats.put(block, 0, count);
       }
       exchange.put(key(piece), bytes);
-      if ((piece + 1) % PIECES_IN_FLIGHT == 0) {
+      if ((piece + 1) % (FLOATS_IN_FLIGHT / pieceLength()) == 0) {
         // Answered after the pieces have been stored, which would otherwise pile up in memory.
         var unused = exchange.get(prefix);
       }
@@ -61,7 +75,7 @@ record StoredArray(String prefix, int length) {
         return false;
       }
       for (FloatBuffer floats = floats(bytes.get()); floats.hasRemaining(); ) {
-        int first = piece * PIECE + floats.position();
+        int first = piece * pieceLength() + floats.position();
         int count = Math.min(BLOCK, floats.remaining());
         floats.get(block, 0, count);
         into.accept(first, block, count);
@@ -74,12 +88,16 @@ record StoredArray(String prefix, int length) {
     exchange.delete(arrays.flatMap(StoredArray::keys).toArray(String[]::new));
   }
 
+  private int pieceLength() {
+    return length <= MOST_SMALL_PIECES * SMALL_PIECE ? SMALL_PIECE : LARGE_PIECE;
+  }
+
   private int pieces() {
-    return (length + PIECE - 1) / PIECE;
+    return (length + pieceLength() - 1) / pieceLength();
   }
 
   private int bytesOf(int piece) {
-    return Float.BYTES * Math.min(PIECE, length - piece * PIECE);
+    return Float.BYTES * Math.min(pieceLength(), length - piece * pieceLength());
   }
 
   private String key(int piece) {

@@ -27,21 +27,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FoldStoreTest {
   private static final int INPUTS = 4;
 
   private final InMemoryExchange exchange = new InMemoryExchange();
   private final FoldStore store = new FoldStore(exchange, new ExchangeKeys("run", 1));
-  private final TrainingJob training = training();
-  private final FoldLearner learner = new FoldLearner(training, "helper", System::nanoTime);
 
-  @Test
-  void jobsAndResultsArriveAsTheyWereSentAndLeaveNothingBehind() throws IOException {
-    List<String> direct = train(FoldWorkers.only(learner));
+  /** The moments of the larger network have more than a dozen pieces. */
+  @ParameterizedTest
+  @ValueSource(ints = {8, 700})
+  void jobsAndResultsArriveAsTheyWereSentAndLeaveNothingBehind(int units) throws IOException {
+    TrainingJob training = training(units);
+    FoldLearner learner = learner(training);
+    List<String> direct = train(training, learner, FoldWorkers.only(learner));
 
     List<String> exchanged =
         train(
+            training,
+            learner,
             (open, stopped) -> {
               String name = store.nameOf(open.get(0));
               store.putJob(open.get(0));
@@ -62,7 +68,7 @@ class FoldStoreTest {
   void aResultIsMissingIfAnyPartIsEvicted() throws IOException {
     FoldJob job = new FoldJob(0, new FoldJob.Stretch(0, 4, 3, 0.01), null);
     String name = store.nameOf(job);
-    store.putResult(name, learner.learn(job, () -> false).orElseThrow());
+    store.putResult(name, learner(training(8)).learn(job, () -> false).orElseThrow());
     Map<String, byte[]> parts = Map.copyOf(exchange.values);
 
     assertThat(store.result(name)).isPresent();
@@ -74,7 +80,12 @@ class FoldStoreTest {
     }
   }
 
-  private List<String> train(FoldWorkers workers) throws IOException {
+  private static FoldLearner learner(TrainingJob training) {
+    return new FoldLearner(training, "helper", System::nanoTime);
+  }
+
+  private static List<String> train(TrainingJob training, FoldLearner learner, FoldWorkers workers)
+      throws IOException {
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)
             .trainFolds(
@@ -88,10 +99,10 @@ class FoldStoreTest {
         .networks().stream().map(Network::parameterHash).toList();
   }
 
-  private static TrainingJob training() {
+  private static TrainingJob training(int units) {
     Hyperparameters settings =
         new Hyperparameters(
-            3, 10, 0.01, 5, Map.of("folds", 2, "keep", "best", "units", List.of(8)));
+            3, 10, 0.01, 5, Map.of("folds", 2, "keep", "best", "units", List.of(units, units)));
     Random random = new Random(1);
     ByteBuffer raw = ByteBuffer.allocate(40 * (Short.BYTES + INPUTS));
     for (int i = 0; i < 40; i++) {

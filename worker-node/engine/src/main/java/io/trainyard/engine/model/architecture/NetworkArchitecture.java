@@ -88,6 +88,6 @@ public interface NetworkArchitecture {
    * the time that this takes against accuracy; see docs/decisions/0011-helpers.md.
    */
   default int iterationsPerRound() {
-    return 10;
+    return 20;
   }
 }
