@@ -6,11 +6,17 @@ import java.util.Arrays;
  * A moving average over iterations. A point stands for the iterations since the previous one, so
  * the result does not depend on how densely a run reports. The window reaches equally far in both
  * directions, so the curve does not lag, and narrows towards the first and the last point, which
- * keep their values. It continues where it stopped if only new points were added. Not thread-safe.
+ * keep their values. It ends at a jump in the same way, or an explosion would be drawn before its
+ * cause. It continues where it stopped if only new points were added. Not thread-safe.
  */
 final class Smoothing {
   /** A larger value would leave no digits for the others in a sum. */
   private static final double LARGEST = 1e9;
+
+  /** A jump is so many times as large as the mean difference between the points before it. */
+  private static final double JUMP = 10;
+
+  private static final int FEWEST_POINTS_BEFORE_JUMP = 3;
 
   private double strength = Double.NaN;
   private long rewrites = -1;
@@ -20,6 +26,12 @@ final class Smoothing {
   private double[] sums = new double[0];
 
   private double[] counts = new double[0];
+
+  /** Up to each point: the sum of the absolute differences between neighbours. */
+  private double[] differences = new double[0];
+
+  /** For each point, the index of the first point after the latest jump. */
+  private int[] starts = new int[0];
 
   /** The number of points whose windows end before the last point. */
   private int settled;
@@ -39,10 +51,14 @@ final class Smoothing {
       settled = 0;
     }
     sumUp(iterations, values, size);
-    for (int i = settled; i < size; i++) {
+    for (int i = settled, end = i; i < size; i++) {
+      while (end + 1 < size && starts[end + 1] <= i) {
+        end++;
+      }
       double reach = reach(iterations, i);
-      double left = iterations[size - 1] - iterations[i];
-      settled += reach < left ? 1 : 0;
+      double left = iterations[end] - iterations[i];
+      // A jump to the last point may still turn out to be an outlier.
+      settled += reach < left || end + 2 < size ? 1 : 0;
       reach = Math.min(reach, left);
       smooth[i] =
           reach > 0 && hasWeight(values[i])
@@ -57,12 +73,27 @@ final class Smoothing {
       smooth = Arrays.copyOf(smooth, values.length);
       sums = Arrays.copyOf(sums, values.length);
       counts = Arrays.copyOf(counts, values.length);
+      differences = Arrays.copyOf(differences, values.length);
+      starts = Arrays.copyOf(starts, values.length);
     }
     for (int i = Math.max(1, settled); i < size; i++) {
       double count = hasWeight(values[i]) ? iterations[i] - iterations[i - 1] : 0;
       sums[i] = sums[i - 1] + (count > 0 ? count * values[i] : 0);
       counts[i] = counts[i - 1] + count;
+      double difference =
+          count > 0 && hasWeight(values[i - 1]) ? Math.abs(values[i] - values[i - 1]) : 0;
+      differences[i] = differences[i - 1] + difference;
+      starts[i] = isJump(values, size, i) ? i : starts[i - 1];
     }
+  }
+
+  /** Whether the curve reaches another level with a point. A single outlier is no jump. */
+  private boolean isJump(double[] values, int size, int i) {
+    double difference = differences[i] - differences[i - 1];
+    return i >= FEWEST_POINTS_BEFORE_JUMP
+        && difference > JUMP * differences[i - 1] / (i - 1)
+        && Math.abs(values[i] - values[i - 2]) > difference / 2
+        && (i + 1 == size || Math.abs(values[i + 1] - values[i - 1]) > difference / 2);
   }
 
   /**
@@ -71,7 +102,7 @@ final class Smoothing {
    * iteration 100 to 300 at 10,000.
    */
   private double reach(double[] iterations, int index) {
-    double before = iterations[Math.max(0, index - 1)] - iterations[0];
+    double before = iterations[Math.max(starts[index], index - 1)] - iterations[starts[index]];
     return Math.min(before / 2, strength / (1 - strength) * Math.sqrt(iterations[index]) / 3);
   }
 

@@ -45,6 +45,19 @@ class DrawnLossTest {
     assertThat(line.y()).containsExactly(losses, within(0.02)).endsWith(0.055);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {50, 570})
+  void anExplosionIsNotDrawnBeforeItsCause(int steered) {
+    DoubleUnaryOperator loss = i -> i <= steered ? 0.05 + 8 / i : 18;
+
+    ChartLine line = drawn(run(every(10, steered + 30), loss), USUAL).main();
+
+    for (int iteration = 10; iteration <= steered + 30; iteration += 10) {
+      assertThat(at(line, iteration))
+          .isCloseTo(loss.applyAsDouble(iteration), withinPercentage(15));
+    }
+  }
+
   @Test
   void aRunOfTwoPointsIsDrawnThroughBoth() {
     assertThat(drawn(List.of(point(1, 10, 7.9), point(2, 20, 1.617)), USUAL).main().y())

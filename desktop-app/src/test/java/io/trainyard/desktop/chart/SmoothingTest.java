@@ -41,6 +41,7 @@ class SmoothingTest {
 
   @Test
   void continuesWithNewValues() {
+    Arrays.setAll(noise, i -> noise[i] + (i > 120 || i == 60 ? 20 : 0));
     Smoothing stepwise = new Smoothing();
     for (int size = 0; size < SIZE; size++) {
       stepwise.smooth(iterations, noise, size, 0.9, 0);

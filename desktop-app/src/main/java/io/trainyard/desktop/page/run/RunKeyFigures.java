@@ -114,7 +114,7 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
         "loss",
         loss == null ? LocalFormats.NONE : formats().loss(loss),
         validation == null
-            ? noEpoch()
+            ? ""
             : texts.get("run.figure.validationLoss", formats().loss(validation.value())));
   }
 
