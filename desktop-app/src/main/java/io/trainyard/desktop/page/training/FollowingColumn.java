@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import javafx.beans.InvalidationListener;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
@@ -27,14 +28,17 @@ final class FollowingColumn extends StackPane {
    */
   void follow(ScrollPane scroll, Region page, Region row) {
     // Without scrolling, the column reaches to the lower edge of the window, like the form.
-    column
-        .minHeightProperty()
-        .bind(
-            Bindings.createDoubleBinding(
-                () ->
-                    Math.max(0, scroll.getViewportBounds().getHeight() - row.getLayoutY() - MARGIN),
-                scroll.viewportBoundsProperty(),
-                row.layoutYProperty()));
+    // Each layout sets the viewport anew. A binding, or setMinHeight, would then ask for the next
+    // layout even with the same height, for ever.
+    InvalidationListener stretch =
+        changed ->
+            column
+                .minHeightProperty()
+                .set(
+                    Math.max(
+                        0, scroll.getViewportBounds().getHeight() - row.getLayoutY() - MARGIN));
+    scroll.viewportBoundsProperty().addListener(stretch);
+    row.layoutYProperty().addListener(stretch);
     column
         .translateYProperty()
         .bind(

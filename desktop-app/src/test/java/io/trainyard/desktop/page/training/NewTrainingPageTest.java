@@ -31,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -38,6 +40,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +78,22 @@ class NewTrainingPageTest {
               window.tasks().tasks().listed().get(0).cancel();
 
               assertThat(start.isDisabled()).isFalse();
+            })
+        .get();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1070, 700", "800, 500", "1700, 1000"})
+  void comesToRestInsteadOfLayingItselfOutForEver(int width, int height) throws Exception {
+    WaitForAsyncUtils.asyncFx(
+            () -> {
+              Parent root = new Scene(new StackPane(page().node()), width, height).getRoot();
+              for (int pulse = 0; pulse < 10; pulse++) {
+                root.applyCss();
+                root.layout();
+              }
+
+              assertThat(root.isNeedsLayout()).isFalse();
             })
         .get();
   }
