@@ -45,7 +45,7 @@ public sealed interface Metric {
    *     the last batch
    * @param imagesPerSecond trained items per second since the previous point
    * @param workers number of workers that learn the run together; null if it is one
-   * @param accuracy share of the items of a recent batch that the network classified correctly
+   * @param accuracy share of the items of recent batches that the network classified correctly
    *     before it learned them; null from an older worker
    * @param load what the worker uses; null from an older worker
    * @param contributions what each of several workers contributes; null except about once a second

@@ -30,6 +30,8 @@ final class Findings {
   /** A model that leaves less of the error of guessing is good enough to need no general advice. */
   private static final double GOOD = 0.1;
 
+  private static final double HIGH_RATE = 0.05;
+  private static final double SAFE_RATE = 0.003;
   private static final int FEWEST_ITERATIONS = 50;
   private static final int FEWEST_PHOTO_PIXELS = 24;
 
@@ -65,6 +67,7 @@ final class Findings {
     boolean guesses = onlyGuesses();
     List<Finding> found = new ArrayList<>();
     if (guesses) {
+      rateTooHigh().ifPresent(found::add);
       found.add(
           FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), verdict.answers().size()));
     }
@@ -93,6 +96,14 @@ final class Findings {
                     verdict.numbers().stream()
                         .mapToDouble(one -> Math.abs(one.actual() - number.median()) - one.error()))
                 .isClearlyPositive());
+  }
+
+  private Optional<Finding> rateTooHigh() {
+    double rate = training.provenance().hyperparameters().learningRate();
+    Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), SAFE_RATE));
+    return rate < HIGH_RATE
+        ? Optional.empty()
+        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, rate, SAFE_RATE));
   }
 
   private Optional<Finding> pretrained() {

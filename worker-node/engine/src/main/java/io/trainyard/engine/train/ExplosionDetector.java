@@ -29,10 +29,19 @@ final class ExplosionDetector {
 
   private static final int EXPLOSION = 30;
 
+  /** After a spike, a network can guess for 80 iterations and then learn well. */
+  private static final int RECOVERY = 200;
+
+  /** With lower rates, it is as likely that the data has little to learn. */
+  private static final double DEADLY_RATE = 0.1;
+
+  private static final double STILL_GUESSING = 0.97;
+
   private final double guessing;
   private double recentMean;
   private boolean learned;
   private boolean improved;
+  private boolean spiked;
   private int highBatches;
 
   /**
@@ -65,6 +74,7 @@ final class ExplosionDetector {
     learned |= recentMean < LEARNED * guessing;
     improved |= recentMean < IMPROVED * guessing;
     recentMean += (lossOfBatch - recentMean) / EXPLOSION;
+    spiked |= isFarAboveGuessing(lossOfBatch);
     boolean guessingCounts = learned || (improved && highBatches >= ONSET);
     boolean high =
         isFarAboveGuessing(lossOfBatch) || (guessingCounts && lossOfBatch > FORGOTTEN * guessing);
@@ -87,9 +97,13 @@ final class ExplosionDetector {
     return result.hasDiverged() || (highBatches > 1 && isFarAboveGuessing(result.loss()));
   }
 
-  /** A moving average, with two decimals. */
-  double recentLoss() {
-    return Math.rint(recentMean * 100) / 100;
+  /** Whether a short spike has left a network that only guesses, before it learned anything. */
+  boolean hasNotRecovered(long iteration, double learningRate) {
+    return spiked
+        && !improved
+        && iteration >= RECOVERY
+        && learningRate >= DEADLY_RATE
+        && recentMean > STILL_GUESSING * guessing;
   }
 
   /** Whether nothing points to an explosion. */

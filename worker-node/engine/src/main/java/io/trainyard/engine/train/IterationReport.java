@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * over all epochs.
  *
  * @param loss the mean over the items of these iterations
- * @param score see {@link io.trainyard.engine.model.Network#trainingScore}
+ * @param score see {@link LossCurve.Point}
  * @param age how long ago the iteration was learned; a round reports all its points at its end
  */
 public record IterationReport(

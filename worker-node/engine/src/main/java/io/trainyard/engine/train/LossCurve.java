@@ -1,7 +1,9 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.score.Score;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sums up iterations into the points of a training's curve. Every iteration is part of one point,
@@ -29,12 +31,15 @@ final class LossCurve {
   private long items;
   private double loss;
   private double seconds;
+  private @Nullable Score scoreSum;
+  private long scoredItems;
 
   /**
    * @param loss the mean over the items since the previous point
+   * @param score the mean over the same batches; with helpers, over this worker's share of them
    * @param age how long before the end of its round the point was reached
    */
-  record Point(double loss, double itemsPerSecond, Duration age) {}
+  record Point(double loss, @Nullable Score score, double itemsPerSecond, Duration age) {}
 
   LossCurve(long trainingItems, int batchSize) {
     long rest = trainingItems % batchSize;
@@ -58,12 +63,17 @@ final class LossCurve {
     roundEnd = now;
   }
 
-  void add(LearnedBatch batch) {
+  void add(LearnedBatch batch, @Nullable Score score) {
     iterations++;
     items += batch.items();
     itemsToCome -= batch.items();
     loss += batch.loss() * batch.items();
     seconds += secondsPerItem * batch.items();
+    if (score != null) {
+      double before = scoreSum == null ? 0 : scoreSum.value();
+      scoreSum = new Score(score.metric(), before + score.value() * batch.items());
+      scoredItems += batch.items();
+    }
   }
 
   /**
@@ -88,11 +98,15 @@ final class LossCurve {
 
   Point takePoint() {
     Duration age = Duration.ofNanos(Math.round(itemsToCome * secondsPerItem * 1e9));
-    Point point = new Point(loss / items, items / Math.max(1e-9, seconds), age);
+    Score score =
+        scoreSum == null ? null : new Score(scoreSum.metric(), scoreSum.value() / scoredItems);
+    Point point = new Point(loss / items, score, items / Math.max(1e-9, seconds), age);
     iterations = 0;
     items = 0;
     loss = 0;
     seconds = 0;
+    scoreSum = null;
+    scoredItems = 0;
     return point;
   }
 }

@@ -147,6 +147,12 @@ final class TrainingLoop implements RunningTraining {
       if (outcome.isPresent()) {
         return outcome.get();
       }
+      double rate = hyperparameters().learningRate();
+      if (explosion.hasNotRecovered(tally.iteration(), rate)) {
+        // No network is kept, because none has learned anything.
+        return new TrainingOutcome.Diverged(
+            tally.iteration(), lossAtEndOfCurve(), rate, Optional.empty());
+      }
     }
     tally.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = validations.bestParameters();
@@ -182,7 +188,7 @@ final class TrainingLoop implements RunningTraining {
       return new TrainingOutcome.Stopped(this);
     }
     if (explosion.isConfirmedBy(test.get())) {
-      return diverged(tally.iteration(), test.get().loss());
+      return diverged(test.get());
     }
     if (splitEvaluator
         .evaluate(
@@ -206,9 +212,19 @@ final class TrainingLoop implements RunningTraining {
         heldOut);
   }
 
+  private TrainingOutcome diverged(EvaluationResult result) {
+    return diverged(tally.iteration(), result.hasDiverged() ? result.loss() : lossAtEndOfCurve());
+  }
+
   private TrainingOutcome diverged(long at, double loss) {
     return new TrainingOutcome.Diverged(
         at, loss, hyperparameters().learningRate(), fallback.asStateAfter(tally, at, loss));
+  }
+
+  /** With two decimals. The error then names the loss that the chart shows. */
+  private double lossAtEndOfCurve() {
+    tally.completeCurve();
+    return Math.rint(tally.reportedLoss() * 100) / 100;
   }
 
   private void updateFallback(Optional<EvaluationResult> result) {
@@ -239,7 +255,7 @@ final class TrainingLoop implements RunningTraining {
     boolean lastChance =
         tally.epochsDone() + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
     return explosion.hasExploded(lastChance) && !endsWithBestAnyway()
-        ? Optional.of(diverged(tally.iteration(), explosion.recentLoss()))
+        ? Optional.of(diverged(tally.iteration(), lossAtEndOfCurve()))
         : validate();
   }
 
@@ -265,7 +281,7 @@ final class TrainingLoop implements RunningTraining {
       // An epoch of a tiny dataset can end within the spike of the first steps.
       boolean finiteCounts = tally.iteration() > ExplosionDetector.SPIKE && !endsWithBestAnyway();
       if (finiteCounts ? explosion.isConfirmedBy(result.get()) : result.get().hasDiverged()) {
-        return Optional.of(diverged(tally.iteration(), result.get().loss()));
+        return Optional.of(diverged(result.get()));
       }
     }
     finishEpoch(result);
@@ -322,7 +338,7 @@ final class TrainingLoop implements RunningTraining {
       }
       tally.count(batch, learner.scoreAt(i));
       if (explosion.hasExploded(false) && !endsWithBestAnyway()) {
-        return Optional.of(diverged(tally.iteration(), explosion.recentLoss()));
+        return Optional.of(diverged(tally.iteration(), lossAtEndOfCurve()));
       }
     }
     fallback.roundDone(tally.iteration());

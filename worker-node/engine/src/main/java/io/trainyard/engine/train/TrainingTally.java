@@ -39,7 +39,7 @@ final class TrainingTally {
   private EpochProgress epoch;
   private double lastLoss;
   private long items;
-  private @Nullable Score trainingScore;
+  private double reportedLoss;
   private Optional<EvaluationResult> validation;
 
   TrainingTally(
@@ -59,6 +59,7 @@ final class TrainingTally {
     this.iteration = from.iteration();
     this.epoch = from.epoch();
     this.lastLoss = from.lastLoss();
+    this.reportedLoss = from.lastLoss();
     this.items = from.items();
     this.validation = from.validation();
   }
@@ -132,8 +133,7 @@ final class TrainingTally {
     iteration++;
     items += batch.items();
     epoch = epoch.plusBatch(batch.items(), batch.loss());
-    trainingScore = score;
-    curve.add(batch);
+    curve.add(batch, score);
     listener.batchLearned(batch, score);
     listener.stepDone(TrainingPhase.TRAIN);
     if (curve.isDue(epoch.iterations(), totalIterations())) {
@@ -148,8 +148,14 @@ final class TrainingTally {
     }
   }
 
+  /** The loss of the curve's latest point. */
+  double reportedLoss() {
+    return reportedLoss;
+  }
+
   private void reportPoint() {
     LossCurve.Point point = curve.takePoint();
+    reportedLoss = point.loss();
     listener.iterationReported(
         new IterationReport(
             epochsDone + 1,
@@ -158,7 +164,7 @@ final class TrainingTally {
             totalIterations(),
             point.loss(),
             point.itemsPerSecond(),
-            trainingScore,
+            point.score(),
             point.age()));
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.engine.train;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Hyperparameters;
@@ -23,6 +24,7 @@ class DivergenceTest implements TrainingListener {
   private final Map<Long, NetworkState> stateAfter = new HashMap<>();
   private long lastCheckpoint;
   private int iterations;
+  private double lastPoint;
 
   @ParameterizedTest
   @CsvSource({"1, last", "2, last", "1, best"})
@@ -34,6 +36,7 @@ class DivergenceTest implements TrainingListener {
 
     assertThat(diverged.iteration()).isBetween(211L, 310L);
     assertThat(diverged.learningRate()).isEqualTo(10);
+    assertThat(diverged.loss()).isCloseTo(lastPoint, within(0.005));
     TrainingOutcome.KeptNetwork kept = diverged.kept().orElseThrow();
     assertThat(kept.iteration()).isIn(100L, 200L);
     NetworkState best = Objects.requireNonNull(stateAfter.get(kept.iteration()));
@@ -66,6 +69,25 @@ class DivergenceTest implements TrainingListener {
 
       assertThat(detector.hasExploded(false)).isFalse();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {1, 2, 3})
+  void aNetworkThatOnlyGuessesAfterASpikeFailsAtTheEndOfItsEpoch(double rate) throws IOException {
+    TrainingOutcome.Diverged diverged =
+        diverged(SmallJobs.of(3_200, new Hyperparameters(3, 16, rate, 1)));
+
+    assertThat(diverged.iteration()).isEqualTo(200);
+    assertThat(diverged.kept()).isEmpty();
+    assertThat(diverged.loss()).isCloseTo(lastPoint, within(0.005));
+  }
+
+  @Test
+  void anExplosionThatTheValidationConfirmsNamesTheLossOfTheCurve() throws IOException {
+    TrainingOutcome.Diverged diverged = diverged(steered(job(5, 0.01, Map.of()), 191));
+
+    assertThat(diverged.iteration()).isEqualTo(200);
+    assertThat(diverged.loss()).isEqualTo(Math.rint(lastPoint * 100) / 100);
   }
 
   @Test
@@ -190,6 +212,11 @@ class DivergenceTest implements TrainingListener {
             StopSignal.none(),
             SteeringSource.none(),
             SmallJobs.absentHelpers(job, workers));
+  }
+
+  @Override
+  public void iterationReported(IterationReport report) {
+    lastPoint = report.loss();
   }
 
   @Override

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExplosionDetectorTest {
   @Test
@@ -42,6 +44,23 @@ class ExplosionDetectorTest {
     detector.add(2.3);
 
     assertThat(detector.hasExploded(false)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "15, 2.31, 430, 1, true",
+    "15, 2.31, 80, 1, false",
+    "15, 2.31, 430, 0.01, false",
+    "15, 2.0, 430, 1, false",
+    "2.3, 2.31, 430, 1, false"
+  })
+  void onlyLongGuessingAfterASpikeAtAHighRateIsNoRecovery(
+      double first, double later, int iterations, double rate, boolean expected) {
+    ExplosionDetector detector = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
+
+    IntStream.range(0, iterations).forEach(i -> detector.add(i < 2 ? first : later));
+
+    assertThat(detector.hasNotRecovered(iterations, rate)).isEqualTo(expected);
   }
 
   @Test

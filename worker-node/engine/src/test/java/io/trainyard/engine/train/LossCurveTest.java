@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.ScoreMetric;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +51,12 @@ class LossCurveTest implements TrainingListener {
   }
 
   @Test
-  void thePointsOfARoundHaveItsSpeedAndTheirOwnTimes() {
+  void thePointsOfARoundHaveItsSpeedAndTheirOwnMeansAndTimes() {
     assertThat(pointsOfRound(30, 3, 1_000))
         .containsExactly(
-            new LossCurve.Point(1, 40, Duration.ofSeconds(2)),
-            new LossCurve.Point(1, 40, Duration.ofSeconds(1)),
-            new LossCurve.Point(1, 40, Duration.ZERO));
+            new LossCurve.Point(1, ScoreMetric.ACCURACY.of(0.75), 40, Duration.ofSeconds(2)),
+            new LossCurve.Point(1, ScoreMetric.ACCURACY.of(0.75), 40, Duration.ofSeconds(1)),
+            new LossCurve.Point(1, ScoreMetric.ACCURACY.of(0.75), 40, Duration.ZERO));
   }
 
   @Test
@@ -69,11 +70,12 @@ class LossCurveTest implements TrainingListener {
     curve.roundEnded(Collections.nCopies(iterations, batch), seconds);
     List<LossCurve.Point> taken = new ArrayList<>();
     for (int i = 1; i <= iterations; i++) {
-      curve.add(batch);
+      curve.add(batch, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5));
       if (curve.isDue(i, total)) {
         LossCurve.Point point = curve.takePoint();
         taken.add(
-            new LossCurve.Point(point.loss(), Math.rint(point.itemsPerSecond()), point.age()));
+            new LossCurve.Point(
+                point.loss(), point.score(), Math.rint(point.itemsPerSecond()), point.age()));
       }
     }
     return taken;
