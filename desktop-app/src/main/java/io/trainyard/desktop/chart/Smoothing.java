@@ -13,7 +13,7 @@ final class Smoothing {
   /** A larger value would leave no digits for the others in a sum. */
   private static final double LARGEST = 1e9;
 
-  /** A jump is so many times as large as the mean difference between the points before it. */
+  /** A jump is so many times as large as the usual difference between the points before it. */
   private static final double JUMP = 10;
 
   private static final int FEWEST_POINTS_BEFORE_JUMP = 3;
@@ -27,7 +27,7 @@ final class Smoothing {
 
   private double[] counts = new double[0];
 
-  /** Up to each point: the sum of the absolute differences between neighbours. */
+  /** Up to each point: a moving average of the absolute differences between neighbours. */
   private double[] differences = new double[0];
 
   /** For each point, the index of the first point after the latest jump. */
@@ -80,20 +80,20 @@ final class Smoothing {
       double count = hasWeight(values[i]) ? iterations[i] - iterations[i - 1] : 0;
       sums[i] = sums[i - 1] + (count > 0 ? count * values[i] : 0);
       counts[i] = counts[i - 1] + count;
-      double difference =
-          count > 0 && hasWeight(values[i - 1]) ? Math.abs(values[i] - values[i - 1]) : 0;
-      differences[i] = differences[i - 1] + difference;
-      starts[i] = isJump(values, size, i) ? i : starts[i - 1];
+      double step = count > 0 && hasWeight(values[i - 1]) ? Math.abs(values[i] - values[i - 1]) : 0;
+      double usual = differences[i - 1];
+      // The points of a thinned part share one value, which says nothing about the noise.
+      differences[i] = step == 0 || usual == 0 ? usual + step : 0.9 * usual + 0.1 * step;
+      boolean jumps = step > JUMP * usual && staysAway(values, size, i, JUMP * usual);
+      starts[i] = jumps ? i : starts[i - 1];
     }
   }
 
-  /** Whether the curve reaches another level with a point. A single outlier is no jump. */
-  private boolean isJump(double[] values, int size, int i) {
-    double difference = differences[i] - differences[i - 1];
+  /** Whether a step to a point is neither the way to a single outlier, nor the way back. */
+  private static boolean staysAway(double[] values, int size, int i, double distance) {
     return i >= FEWEST_POINTS_BEFORE_JUMP
-        && difference > JUMP * differences[i - 1] / (i - 1)
-        && Math.abs(values[i] - values[i - 2]) > difference / 2
-        && (i + 1 == size || Math.abs(values[i + 1] - values[i - 1]) > difference / 2);
+        && Math.abs(values[i] - values[i - 2]) > distance
+        && (i + 1 == size || Math.abs(values[i + 1] - values[i - 1]) > distance);
   }
 
   /**

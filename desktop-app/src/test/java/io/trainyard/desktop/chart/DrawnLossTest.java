@@ -14,6 +14,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the losses that runs report to the points that their chart draws. */
@@ -46,9 +47,10 @@ class DrawnLossTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {50, 570})
-  void anExplosionIsNotDrawnBeforeItsCause(int steered) {
-    DoubleUnaryOperator loss = i -> i <= steered ? 0.05 + 8 / i : 18;
+  @CsvSource({"50, 18", "570, 18", "570, 2.3"})
+  void anExplosionIsNotDrawnBeforeItsCause(int steered, double afterwards) {
+    DoubleUnaryOperator loss =
+        i -> i <= steered ? 0.05 + 8 / i : i == steered + 10 ? 18 : afterwards;
 
     ChartLine line = drawn(run(every(10, steered + 30), loss), USUAL).main();
 

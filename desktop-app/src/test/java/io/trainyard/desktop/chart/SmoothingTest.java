@@ -29,6 +29,13 @@ class SmoothingTest {
         .containsExactly(IntStream.range(0, 100).mapToDouble(i -> 0.5).toArray(), within(0.2));
   }
 
+  @Test
+  void takesNoNoiseAfterAThinnedPartForAJump() {
+    Arrays.setAll(noise, i -> i < 100 ? 0.5 + 0.02 * (i / 25 % 2) : noise[i]);
+
+    assertThat(Arrays.stream(smooth(noise, 0.9), 110, 180)).allMatch(y -> y > 0.3 && y < 0.7);
+  }
+
   @ParameterizedTest
   @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY, 1e30})
   void aValueThatCannotBeAveragedChangesNoOther(double odd) {
