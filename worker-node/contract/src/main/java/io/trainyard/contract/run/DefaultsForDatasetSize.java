@@ -57,7 +57,7 @@ final class DefaultsForDatasetSize {
    * Pixels are all positive, so the first steps of Adam move a dense layer's sums in proportion to
    * their number. With the usual rate, the loss of an MLP on photos explodes.
    */
-  private static double learningRate(ModelType model, List<Integer> itemShape) {
+  static double learningRate(ModelType model, List<Integer> itemShape) {
     double usual = model.defaults.learningRate();
     double inputs = itemShape.stream().mapToDouble(side -> side).reduce(1, (a, b) -> a * b);
     return model == ModelType.MLP && inputs > INPUTS_AT_USUAL_RATE

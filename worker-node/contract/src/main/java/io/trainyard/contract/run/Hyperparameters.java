@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -86,6 +87,11 @@ public record Hyperparameters(
   /** The default hyperparameters of an MLP that learns from this encoder, which they name. */
   public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
     return HeadDefaults.of(encoder, dataset);
+  }
+
+  /** A learning rate with which a model safely learns items of a shape. */
+  public static double usualLearningRate(ModelType model, List<Integer> itemShape) {
+    return DefaultsForDatasetSize.learningRate(model, itemShape);
   }
 
   /** Whether training usually diverges with a learning rate. Every program warns its user then. */

@@ -10,7 +10,8 @@ import java.util.Locale;
  */
 public enum FindingCode {
   /** The model only guesses, after a training with an unusual rate (that rate, a usual one). */
-  LEARNING_RATE_TOO_HIGH("The learning rate of {0} is probably too high. Start again with {1}."),
+  LEARNING_RATE_TOO_HIGH(
+      "The learning rate of {0} may be too high. Start again with {1,number,0.######}."),
   /** The interval includes the baseline (items). */
   NO_BETTER_THAN_GUESSING(
       "On {0} items that it did not learn, the model is not clearly better than guessing. Check that the labels are right and that the inputs can tell them."),

@@ -31,7 +31,6 @@ final class Findings {
   private static final double GOOD = 0.1;
 
   private static final double HIGH_RATE = 0.05;
-  private static final double SAFE_RATE = 0.003;
   private static final int FEWEST_ITERATIONS = 50;
   private static final int FEWEST_PHOTO_PIXELS = 24;
 
@@ -100,10 +99,13 @@ final class Findings {
 
   private Optional<Finding> rateTooHigh() {
     double rate = training.provenance().hyperparameters().learningRate();
-    Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), SAFE_RATE));
+    double usual =
+        Hyperparameters.usualLearningRate(
+            training.provenance().model(), training.provenance().itemShape());
+    Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usual));
     return rate < HIGH_RATE
         ? Optional.empty()
-        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, rate, SAFE_RATE));
+        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, rate, usual));
   }
 
   private Optional<Finding> pretrained() {

@@ -35,13 +35,12 @@ final class ExplosionDetector {
   /** With lower rates, it is as likely that the data has little to learn. */
   private static final double DEADLY_RATE = 0.1;
 
-  private static final double STILL_GUESSING = 0.97;
+  private static final double NEAR_GUESSING = 0.02;
 
   private final double guessing;
   private double recentMean;
   private boolean learned;
   private boolean improved;
-  private boolean spiked;
   private int highBatches;
 
   /**
@@ -74,7 +73,6 @@ final class ExplosionDetector {
     learned |= recentMean < LEARNED * guessing;
     improved |= recentMean < IMPROVED * guessing;
     recentMean += (lossOfBatch - recentMean) / EXPLOSION;
-    spiked |= isFarAboveGuessing(lossOfBatch);
     boolean guessingCounts = learned || (improved && highBatches >= ONSET);
     boolean high =
         isFarAboveGuessing(lossOfBatch) || (guessingCounts && lossOfBatch > FORGOTTEN * guessing);
@@ -97,13 +95,15 @@ final class ExplosionDetector {
     return result.hasDiverged() || (highBatches > 1 && isFarAboveGuessing(result.loss()));
   }
 
-  /** Whether a short spike has left a network that only guesses, before it learned anything. */
-  boolean hasNotRecovered(long iteration, double learningRate) {
-    return spiked
-        && !improved
-        && iteration >= RECOVERY
+  /**
+   * Whether a spike in the first epoch has left a network that only guesses. It uses only what a
+   * checkpoint has, so a resume does not change the answer.
+   */
+  boolean hasNotRecovered(EpochProgress epoch, double validationLoss, double learningRate) {
+    return epoch.iterations() >= RECOVERY
         && learningRate >= DEADLY_RATE
-        && recentMean > STILL_GUESSING * guessing;
+        && epoch.meanLoss() > (1 + NEAR_GUESSING) * guessing
+        && validationLoss > (1 - NEAR_GUESSING) * guessing;
   }
 
   /** Whether nothing points to an explosion. */

@@ -147,12 +147,6 @@ final class TrainingLoop implements RunningTraining {
       if (outcome.isPresent()) {
         return outcome.get();
       }
-      double rate = hyperparameters().learningRate();
-      if (explosion.hasNotRecovered(tally.iteration(), rate)) {
-        // No network is kept, because none has learned anything.
-        return new TrainingOutcome.Diverged(
-            tally.iteration(), lossAtEndOfCurve(), rate, Optional.empty());
-      }
     }
     tally.reportIfStoppedEarly(job.layout().target().metric());
     FloatArray best = validations.bestParameters();
@@ -282,6 +276,14 @@ final class TrainingLoop implements RunningTraining {
       boolean finiteCounts = tally.iteration() > ExplosionDetector.SPIKE && !endsWithBestAnyway();
       if (finiteCounts ? explosion.isConfirmedBy(result.get()) : result.get().hasDiverged()) {
         return Optional.of(diverged(result.get()));
+      }
+      double rate = hyperparameters().learningRate();
+      if (tally.epochsDone() == 0
+          && explosion.hasNotRecovered(tally.epoch(), result.get().loss(), rate)) {
+        // The fallback may be one of the networks that only guess.
+        return Optional.of(
+            new TrainingOutcome.Diverged(
+                tally.iteration(), lossAtEndOfCurve(), rate, Optional.empty()));
       }
     }
     finishEpoch(result);

@@ -51,7 +51,7 @@ class FindingsTest {
             find(noise.learning(5, 0.2), FindingCode.LEARNING_RATE_TOO_HIGH)
                 .remedy()
                 .cloneRequest())
-        .hasValueSatisfying(clone -> assertThat(clone.learningRate()).isEqualTo(0.003));
+        .hasValueSatisfying(clone -> assertThat(clone.learningRate()).isEqualTo(0.001));
     assertThat(codes(SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)).learning(5, 0.05)))
         .isEmpty();
   }

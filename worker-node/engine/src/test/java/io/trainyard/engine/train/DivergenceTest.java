@@ -74,9 +74,15 @@ class DivergenceTest implements TrainingListener {
   @ParameterizedTest
   @ValueSource(doubles = {1, 2, 3})
   void aNetworkThatOnlyGuessesAfterASpikeFailsAtTheEndOfItsEpoch(double rate) throws IOException {
-    TrainingOutcome.Diverged diverged =
-        diverged(SmallJobs.of(3_200, new Hyperparameters(3, 16, rate, 1)));
+    TrainingJob job = SmallJobs.of(3_200, new Hyperparameters(3, 16, rate, 1));
+    TrainingOutcome.Stopped paused =
+        (TrainingOutcome.Stopped)
+            new Trainer(System::nanoTime).train(job, this, () -> iterations >= 100);
 
+    TrainingOutcome.Diverged diverged = diverged(job);
+
+    assertThat(diverged(job.resumingFrom(paused.training().copyState(), List.of())))
+        .isEqualTo(diverged);
     assertThat(diverged.iteration()).isEqualTo(200);
     assertThat(diverged.kept()).isEmpty();
     assertThat(diverged.loss()).isCloseTo(lastPoint, within(0.005));

@@ -48,19 +48,19 @@ class ExplosionDetectorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "15, 2.31, 430, 1, true",
-    "15, 2.31, 80, 1, false",
-    "15, 2.31, 430, 0.01, false",
-    "15, 2.0, 430, 1, false",
-    "2.3, 2.31, 430, 1, false"
+    "2.39, 2.31, 430, 0.1, true",
+    "2.39, 2.31, 80, 1, false",
+    "2.39, 2.31, 430, 0.01, false",
+    "2.39, 2.0, 430, 1, false",
+    "2.31, 2.31, 430, 1, false",
+    "2.0, 2.31, 430, 1, false"
   })
-  void onlyLongGuessingAfterASpikeAtAHighRateIsNoRecovery(
-      double first, double later, int iterations, double rate, boolean expected) {
+  void onlyGuessingAfterALongEpochThatWasWorseAtAHighRateIsNoRecovery(
+      double mean, double validation, int iterations, double rate, boolean expected) {
     ExplosionDetector detector = new ExplosionDetector(Math.log(10), 0, EpochProgress.NONE);
+    EpochProgress epoch = new EpochProgress(iterations, iterations, iterations * mean, 1);
 
-    IntStream.range(0, iterations).forEach(i -> detector.add(i < 2 ? first : later));
-
-    assertThat(detector.hasNotRecovered(iterations, rate)).isEqualTo(expected);
+    assertThat(detector.hasNotRecovered(epoch, validation, rate)).isEqualTo(expected);
   }
 
   @Test
