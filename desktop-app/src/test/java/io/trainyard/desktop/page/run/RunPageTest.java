@@ -96,6 +96,8 @@ class RunPageTest {
           page.node().getScene().getWindow().hide();
           return page;
         });
+    // Waits for a write of desktop.json, which would race with the deletion of the folder.
+    context.preferences().close();
     taskRunner.close();
     master.close();
   }
