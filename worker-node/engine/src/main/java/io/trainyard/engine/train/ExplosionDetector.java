@@ -53,7 +53,9 @@ final class ExplosionDetector {
     double before = lastLoss > 0 ? lastLoss : guessing;
     double weight = Math.pow(1 - 1.0 / EXPLOSION, (double) epoch.iterations());
     this.learned = before < LEARNED * guessing;
-    this.improved = before < IMPROVED * guessing;
+    // An explosion hides earlier progress in the mean, and the spike of the first steps is over.
+    boolean exploding = epoch.iterations() >= EXPLOSION && epoch.meanLoss() > guessing;
+    this.improved = exploding || before < IMPROVED * guessing;
     this.recentMean = weight * before + (1 - weight) * epoch.meanLoss();
   }
 

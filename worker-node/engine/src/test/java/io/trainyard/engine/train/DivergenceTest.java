@@ -171,10 +171,10 @@ class DivergenceTest implements TrainingListener {
   }
 
   @ParameterizedTest
-  @CsvSource({"150, 150", "160,"})
-  void resumedParametersAreKeptOnlyIfTheyHaveNotExploded(int pause, @Nullable Long kept)
-      throws IOException {
-    TrainingJob job = steered(job(3, 0.01, Map.of()), 151);
+  @CsvSource({"51, 50, 50", "51, 70,", "151, 150, 150", "151, 160,"})
+  void resumedParametersAreKeptOnlyIfTheyHaveNotExploded(
+      int explosion, int pause, @Nullable Long kept) throws IOException {
+    TrainingJob job = steered(job(3, 0.01, Map.of()), explosion);
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
             new Trainer(System::nanoTime).train(job, this, () -> iterations >= pause);
