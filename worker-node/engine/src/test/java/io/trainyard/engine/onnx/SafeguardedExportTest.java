@@ -1,5 +1,6 @@
 package io.trainyard.engine.onnx;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -119,7 +120,7 @@ class SafeguardedExportTest {
     assertThat(printed).hasSize(4).startsWith("Größe", "" + unlikely).endsWith("unfamiliar");
     assertThat(Float.parseFloat(printed[2])).isCloseTo(answer[unlikely], within(1e-4f));
     assertThat(folder.resolve("README.md"))
-        .content()
+        .content(UTF_8)
         .contains("| `unfamiliar` | bool |", "Größe 1 from a probability of");
   }
 
