@@ -26,6 +26,14 @@ def test_times(tmp_path):
     ]
 
 
+def test_times_keep_their_fractions(tmp_path):
+    times = pd.to_datetime(["2026-03-04 12:00:00.02", None], utc=True)
+    frames.write(pd.DataFrame({"at": times, "row": [1, 2]}), tmp_path / "f")
+
+    rows = (tmp_path / "f").read_text().splitlines()
+    assert rows[1:] == ['"2026-03-04 12:00:00.020000",1', '"",2']
+
+
 def test_links_are_followed_only_within_the_folder(tmp_path):
     photos = tmp_path / "photos"
     (photos / ".store").mkdir(parents=True)

@@ -40,7 +40,8 @@ def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
     if isinstance(column.dtype, pd.DatetimeTZDtype):
         column = column.dt.tz_convert(None)
     if column.dtype.kind == "M":
-        column = column.dt.strftime("%Y-%m-%d %H:%M:%S")
+        column = column.dt.strftime("%Y-%m-%d %H:%M:%S.%f").astype("string")
+        column = column.str.removesuffix(".000000")
     if column.dtype.kind == "m":
         column = column.dt.total_seconds()
     if column.dtype == object or isinstance(column.dtype, pd.CategoricalDtype):

@@ -17,6 +17,7 @@ Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
 _ROW = "trainyard-row"
 _FILES_IN_A_REQUEST = 100
+_PARQUET = (".parquet", ".parq", ".pq")
 _PICTURES = (".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff")
 
 
@@ -24,17 +25,22 @@ def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"])
     if isinstance(items, pd.DataFrame):
-        return asker.recordings(items) if "series" in inputs else asker.frame(items)
+        return asker.whole(items) if "series" in inputs else asker.frame(items)
     given = [items] if isinstance(items, str | os.PathLike) else list(items)
     texts = inputs.get("preparation", {}).get("texts", [])
     if len(texts) == 1 and all(isinstance(item, str) for item in given):
         return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
     paths = [Path(item).expanduser() for item in given]
-    if len(paths) == 1 and "series" in inputs:
-        return asker.recordings(paths[0])
+    if len(paths) == 1 and ("series" in inputs or _has_parts(paths[0])):
+        return asker.whole(paths[0])
     if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
         return asker.table(paths[0])
     return asker.files([file for path in paths for file in _pictures(path)])
+
+
+def _has_parts(path: Path) -> bool:
+    endings = {file.suffix.lower() for file in uploads.files_in(path)} if path.is_dir() else set()
+    return not endings.isdisjoint(_PARQUET) and endings.isdisjoint(_PICTURES)
 
 
 def _pictures(path: Path) -> list[Path]:
@@ -60,11 +66,11 @@ class _Asker:
         answers = self._answers(answered).set_axis(answered.iloc[:, 0].astype(int))
         return _beside(frame, answers.reindex(range(len(frame))).set_axis(frame.index))
 
-    def recordings(self, data: uploads.Data) -> pd.DataFrame:
-        """Has a row for each recording or window, and so another index than the data."""
+    def whole(self, data: uploads.Data) -> pd.DataFrame:
+        """Sends a folder as one file. Each row, recording or window gets a row with a new index."""
         with tempfile.TemporaryDirectory() as scratch:
             named = data.index.names if isinstance(data, pd.DataFrame) else []
-            return self.table(uploads.as_file(data, Path(scratch) / "recordings", named))
+            return self.table(uploads.as_file(data, Path(scratch) / "items", named))
 
     def table(self, file: Path) -> pd.DataFrame:
         answered = self._ask_table(file)

@@ -52,11 +52,11 @@ def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
     fields = {"name": name, **_fields(data, options)}
     named = [options.get(key) for key in ("label", "group", "id_column", "time_column")]
     with tempfile.TemporaryDirectory() as scratch, ExitStack() as opened:
-        files = {}
+        files: Json = {}
         for role, given in (("train", data), ("test", options.get("test"))):
             if given is not None:
                 file = as_file(given, Path(scratch) / role, [*named, *options.get("columns", ())])
-                part = _part(file) if role == "train" else camel_case(f"test_{_part(file)}")
+                part = camel_case(f"test_{next(iter(files))}") if files else _part(file)
                 files[part] = (file.name, opened.enter_context(file.open("rb")))
         upload: Json = rest.send("POST", path("uploads"), data=fields, files=files).json()
     return upload
@@ -108,7 +108,7 @@ def as_file(data: Data, scratch: Path, index_levels: Iterable[object]) -> Path:
 
 
 def _part(file: Path) -> str:
-    """The part "pictures" takes all kinds of folders, also those of texts and recordings."""
+    """The part "pictures" takes all kinds of folders, also of texts, recordings and Parquet."""
     if file.suffix.lower() != ".zip" or not zipfile.is_zipfile(file):
         return "table"
     with zipfile.ZipFile(file) as archive:

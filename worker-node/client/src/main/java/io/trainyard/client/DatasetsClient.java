@@ -174,19 +174,19 @@ public final class DatasetsClient {
         form.file("testLabels", idx.test().get().labels());
       }
     } else if (content instanceof Content.Table table) {
-      form.file("table", table.table());
+      addFileOrFolder(form, "table", table.table());
       if (table.test().isPresent()) {
-        form.file("testTable", table.test().get());
+        addFileOrFolder(form, "testTable", table.test().get());
       }
     } else if (content instanceof Content.Pictures pictures) {
-      addPictures(form, "pictures", pictures.pictures());
+      addFileOrFolder(form, "pictures", pictures.pictures());
       if (pictures.test().isPresent()) {
-        addPictures(form, "testPictures", pictures.test().get());
+        addFileOrFolder(form, "testPictures", pictures.test().get());
       }
     }
   }
 
-  private static void addPictures(Multipart form, String part, Path given)
+  private static void addFileOrFolder(Multipart form, String part, Path given)
       throws FileNotFoundException {
     if (Files.isDirectory(given)) {
       form.folder(part, given.toAbsolutePath().normalize());

@@ -24,8 +24,8 @@ public record FileToClassify(Path path, Kind kind) {
   }
 
   /**
-   * Recognises the files that a user gives. A folder stands for all pictures in it and its folders.
-   * Blocking.
+   * Recognises the files that a user gives. A folder stands for all pictures in it and its folders,
+   * or for the table of its Parquet files. Blocking.
    *
    * @throws TrainyardException INVALID_REQUEST with a message for the user
    */
@@ -36,13 +36,21 @@ public record FileToClassify(Path path, Kind kind) {
         throw refused("\"" + path + "\" does not exist or cannot be read.")
             .withReason(ReasonCode.FILE_UNREADABLE, path.toString());
       }
-      if (Files.isDirectory(path)) {
+      if (isFolderOfParts(path)) {
+        files.add(new FileToClassify(path, Kind.TABLE));
+      } else if (Files.isDirectory(path)) {
         files.addAll(picturesIn(path));
       } else {
         files.add(new FileToClassify(path, kind(path)));
       }
     }
     return files;
+  }
+
+  /** Whether it is a folder of Parquet files, which are one table. Blocking. */
+  public static boolean isFolderOfParts(Path path) {
+    return Files.isDirectory(path)
+        && FileTypeDetection.hasParquetParts(filesIn(path).stream().map(Path::toString).toList());
   }
 
   /** Whether the files need {@link #ofRecordings} if the model is one of recordings. Blocking. */

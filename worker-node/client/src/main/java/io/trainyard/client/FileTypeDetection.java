@@ -20,6 +20,7 @@ final class FileTypeDetection {
   private static final String ENDING =
       "\\.(?:(?:csv|tsv|ts|tab|txt|data|arff|jsonl|ndjson)(?:\\.gz)?|xlsx|ods|parquet)$";
   private static final Pattern TABLE = Pattern.compile(ENDING, Pattern.CASE_INSENSITIVE);
+  private static final Pattern PARQUET = Pattern.compile("(?i)\\.(parquet|parq|pq)$");
   private static final Pattern PICTURE =
       Pattern.compile(
           "\\.(png|jpe?g|jfif|gif|bmp|webp|tiff?|hei[cf]|avif)$", Pattern.CASE_INSENSITIVE);
@@ -53,7 +54,7 @@ final class FileTypeDetection {
   }
 
   /**
-   * Whether a zip file contains one table and nothing else.
+   * Whether a zip file contains one table, maybe in parts, and nothing else.
    *
    * @throws TrainyardException INVALID_REQUEST if it contains several tables and no pictures
    */
@@ -61,6 +62,9 @@ final class FileTypeDetection {
     List<String> names = entries(zip);
     if (names.stream().anyMatch(FileTypeDetection::hasPictureName)) {
       return false;
+    }
+    if (hasParquetParts(names)) {
+      return true;
     }
     if (hasFoldersOfTexts(names) || hasRecordings(names)) {
       return false;
@@ -77,6 +81,15 @@ final class FileTypeDetection {
     return names.size() == 1
         && !names.get(0).toLowerCase(Locale.ROOT).endsWith(".zip")
         && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
+  }
+
+  /** Whether the only data are Parquet files. The master finds out whether they are one table. */
+  static boolean hasParquetParts(List<String> names) {
+    List<String> others = names.stream().filter(PARQUET.asPredicate().negate()).toList();
+    return others.size() < names.size()
+        && !hasFoldersOfTexts(others)
+        && others.stream()
+            .noneMatch(name -> hasPictureName(name) || (hasTableName(name) && !hasTextName(name)));
   }
 
   /** More tables than there are splits, or a pair such as ECG_TRAIN.tsv and ECG_TEST.tsv. */

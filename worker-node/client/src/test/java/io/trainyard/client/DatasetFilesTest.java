@@ -112,6 +112,19 @@ class DatasetFilesTest {
   }
 
   @Test
+  void takesParquetPartsForOneTable() throws IOException {
+    Path zip = zip("parts.zip", "y=1/part-0.parquet", "y=2/part-0.parquet", "_SUCCESS");
+    Path parts = folder.resolve("parts");
+    Files.createFile(Files.createDirectories(parts.resolve("y=1")).resolve("part-0.parquet"));
+
+    assertThat(DatasetFiles.of("a", zip, null).content()).isInstanceOf(Content.Table.class);
+    assertThat(FileToClassify.of(List.of(zip, parts)))
+        .containsExactly(
+            new FileToClassify(zip, FileToClassify.Kind.TABLE),
+            new FileToClassify(parts, FileToClassify.Kind.TABLE));
+  }
+
+  @Test
   void saysWhatToDoWithOtherFiles() throws IOException {
     assertRefused("cats.rar", "cats.rar\" is a RAR archive: unpack it, and add the folder or file");
     assertRefused("cats.7Z", "cats.7Z\" is a 7-Zip archive: unpack it");

@@ -69,9 +69,13 @@ final class FileAnswers {
     return switch (details.kind()) {
       case DRAWING, PICTURE -> FileToClassify.of(given);
       case TEXT -> new TextFiles(details.table().orElseThrow()).of(given);
-      // What is in a folder does not matter: it is no table.
+      // Pictures in a folder do not matter: they are no table.
       case ROW ->
-          given.stream().anyMatch(Files::isDirectory) ? List.of() : FileToClassify.of(given);
+          given.stream()
+                  .anyMatch(
+                      path -> Files.isDirectory(path) && !FileToClassify.isFolderOfParts(path))
+              ? List.of()
+              : FileToClassify.of(given);
       case RECORDING ->
           given.stream().map(path -> new FileToClassify(path, FileToClassify.Kind.TABLE)).toList();
     };

@@ -16,6 +16,9 @@ public enum ImportNote {
   DAMAGED_LETTERS("%s has damaged letters, which became \uFFFD."),
   OTHER_ENCODING("%s is not in UTF-8 and was read as %s. If letters are wrong, save it in UTF-8."),
   ONE_SHEET("Of the %d sheets of %s, only %s was read."),
+  COLUMNS_UNREAD("Columns with lists, maps or binary data were left out: %s."),
+  COLUMNS_OF_SOME_PARTS("Columns that some Parquet files lack have gaps in their rows: %s."),
+  EMPTY_PARTS("Parquet files of 0 bytes were left out: %s."),
   EMPTY_COLUMN(
       "Column %d is empty. If two tables stand side by side, save each in a file of its own."),
   ROW_WITHOUT_CLASS("One row has no class and was left out."),

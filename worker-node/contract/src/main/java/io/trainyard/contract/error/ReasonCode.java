@@ -244,6 +244,10 @@ public enum ReasonCode {
   NO_ROWS,
   /** (file). */
   SEVERAL_TABLES,
+  /** A log says which files of the folder count (file, format such as Delta Lake). */
+  VERSIONED_TABLE,
+  /** The label has lists, maps or binary data (column). */
+  LABEL_UNREAD,
   /** The table has times and one number (file, column of the number). */
   FORECAST,
   /** A quote in a table is never closed (file, line as text). */

@@ -58,6 +58,7 @@ public record TableUpload(
       return readRecordings();
     }
     try (TableText text = TableText.open(file, folder)) {
+      text.checkLabel(options.label());
       return TsFile.startsLike(text.head())
           ? readRecordings()
           : read(ProfiledTable.of(text, options.delimiter(), options.header()));

@@ -11,6 +11,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.HashMap;
@@ -179,14 +180,19 @@ public final class PredictionRowEncoder {
     if (!Double.isFinite(value) || input.gaps().contains(ValueText.of(value, null))) {
       return Double.NaN;
     }
-    boolean date =
-        switch (input.syntax()) {
-          case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
-          case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
-        };
-    double seconds =
-        date ? CellParser.of(input.syntax()).parse(ValueText.of(value, null)) : Double.NaN;
-    return Double.isNaN(seconds) ? value : seconds;
+    if (!isDate(input)) {
+      return value;
+    }
+    double seconds = CellParser.of(input.syntax()).parse(ValueText.of(value, null));
+    return Double.isNaN(seconds) ? EpochTime.seconds(value) : seconds;
+  }
+
+  /** Whether the numbers of a column are seconds since 1970. */
+  public static boolean isDate(NumberInput input) {
+    return switch (input.syntax()) {
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
+      case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
+    };
   }
 
   private void note(Consumer<PredictionRowNotes> note) {

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -56,7 +57,7 @@ final class ColumnInputs {
     List<String> textInputs = inputs(TEXTS, TensorType.STRING, categories);
     List<String> parts = new ArrayList<>();
     if (!numbers.isEmpty()) {
-      parts.add(standardised(sideBySide(numberInputs)));
+      parts.add(standardised(withDatesInSeconds(sideBySide(numberInputs))));
     }
     for (int i = 0; i < categories.size(); i++) {
       parts.add(oneHot(categories.get(i), separate ? textInputs.get(i) : column(textInputs, i)));
@@ -83,6 +84,26 @@ final class ColumnInputs {
     return tensors.size() == 1
         ? tensors.get(0)
         : graph.add("Concat", tensors, OnnxAttribute.of("axis", 1));
+  }
+
+  /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
+  private String withDatesInSeconds(String values) {
+    if (numbers.stream().noneMatch(PredictionRowEncoder::isDate)) {
+      return values;
+    }
+    String limits =
+        graph.doubles(
+            numbers.stream()
+                .map(PredictionRowEncoder::isDate)
+                .mapToDouble(date -> date ? EpochTime.MAX_SECONDS : Double.POSITIVE_INFINITY)
+                .toArray());
+    String ratio = graph.doubles(EpochTime.UNIT_RATIO);
+    String result = values;
+    for (int i = 0; i < EpochTime.SMALLER_UNITS; i++) {
+      String large = graph.add("Less", List.of(limits, graph.add("Abs", List.of(result))));
+      result = graph.add("Where", List.of(large, graph.add("Div", List.of(result, ratio)), result));
+    }
+    return result;
   }
 
   /** Computes in doubles, because floats would lose the seconds of a date. */

@@ -295,7 +295,8 @@ final class OnnxReadme {
     return switch (((NumberInput) column).syntax()) {
       case DECIMAL_POINT, DECIMAL_COMMA -> "a number";
       case YES_NO -> "1 for yes, 0 for no";
-      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> "seconds since 1970 in UTC";
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST ->
+          "seconds since 1970 in UTC (from 1979 on also ms, µs or ns)";
       case TIME -> "seconds since midnight";
     };
   }

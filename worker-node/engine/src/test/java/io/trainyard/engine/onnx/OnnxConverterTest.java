@@ -4,6 +4,7 @@ import ai.onnxruntime.OnnxJavaType;
 import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -94,6 +95,30 @@ class OnnxConverterTest {
 
     OnnxAnswers answers = OnnxAnswers.of(model, table.preparation(), inputs);
 
+    answers.assertLike(table.predictions(model), model);
+  }
+
+  @Test
+  void takesDatesInAnyUnitButLeavesOtherLargeNumbers() throws Exception {
+    InputColumn date =
+        new InputColumn.NumberInput(
+            "date", NumericColumnFormat.DATE_YEAR_FIRST, 1.7e9, 1.7e9, 1e7, List.of(), "1");
+    TableSample table =
+        TableSample.of(ITEMS, List.of(date, TableSample.number("debt", 2e12, 1e11)));
+    TrainedModel model = table.train();
+    float[][] forSeconds = table.predictions(model);
+    for (int row = 0; row < ITEMS; row++) {
+      double unit = Math.pow(1000, row % 4);
+      table.rows().get(row).computeIfPresent("date", (name, seconds) -> (Double) seconds * unit);
+    }
+    Map<String, OnnxTensor> inputs = new HashMap<>();
+    for (InputColumn column : table.preparation().inputs()) {
+      inputs.put(column.name(), column(table, List.of(column)));
+    }
+
+    OnnxAnswers answers = OnnxAnswers.of(model, table.preparation(), inputs);
+
+    answers.assertLike(forSeconds, model);
     answers.assertLike(table.predictions(model), model);
   }
 

@@ -17,6 +17,7 @@ import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.TextFolderReader;
+import io.trainyard.data.table.file.ParquetParts;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
@@ -81,6 +82,9 @@ final class UploadParser {
             limits);
     if (tables.isArchiveOfRecordings()) {
       return tables.readRecordings();
+    }
+    if (ParquetParts.areIn(toUploadFile(pictures.archive()))) {
+      return tables.read();
     }
     refuseTableSplits(options);
     if (TextArchive.hasTexts(toUploadFile(pictures.archive()))) {

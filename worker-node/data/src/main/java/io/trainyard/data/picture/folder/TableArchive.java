@@ -7,6 +7,7 @@ import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.table.file.PartPath;
 import io.trainyard.data.table.file.TableLimits;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -107,11 +108,19 @@ public final class TableArchive implements Closeable {
           }
         });
     tables.sort(Comparator.comparing(table -> table.path().whole()));
-    return tables.size() > 1;
+    return tables.size() > 1 && !areParquet(PartPath::hasNameOfPart);
+  }
+
+  /** Whether the tables, apart from files such as README.txt, are Parquet files of this kind. */
+  private boolean areParquet(Predicate<PartPath> kind) {
+    return PartPath.areAll(tables.stream().map(table -> table.path().whole()), kind);
   }
 
   /** Whether the names of the files show that they are recordings, and no texts or pictures. */
   public boolean looksLikeRecordings() {
+    if (areParquet(PartPath::isInPartition)) {
+      return false;
+    }
     if (tables.stream().anyMatch(table -> table.format() == 0 || !table.pair().isEmpty())) {
       return !pictures || tables.stream().anyMatch(table -> table.format() == 0);
     }

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Parses dates, with or without a time. A year of four digits that comes first, names of months and
- * the days that spreadsheets count are understood in any column; only the order of numbers such as
- * 3/4/2026 must be known.
+ * Parses dates, with or without a time. A year of four digits that comes first, names of months,
+ * the days that spreadsheets count and times since 1970 are understood in any column; only the
+ * order of numbers such as 3/4/2026 must be known.
  */
 public final class DateCells {
   private static final int MIN_LENGTH = 5;
@@ -21,6 +21,9 @@ public final class DateCells {
 
   /** A number of so many digits counts days; these are the years from 1927 to 2173. */
   private static final int DAY_COUNT_LENGTH = 5;
+
+  /** With fewer than eight decimals, a fraction of a second is only an error of rounding. */
+  private static final int MILLISECOND_COUNT_LENGTH = DAY_COUNT_LENGTH + 9;
 
   /** Length of a date such as 20260324. */
   private static final int COMPACT_LENGTH = 8;
@@ -87,7 +90,8 @@ public final class DateCells {
       return Double.NaN;
     }
     CharSequence text = PlainCharacters.of(written);
-    return isDayCount(text) ? parseDayCount(text) : new DateCells(text, monthFirst).parse();
+    double date = isDayCount(text) ? parseDayCount(text) : new DateCells(text, monthFirst).parse();
+    return Double.isNaN(date) ? EpochTime.parse(text) : date;
   }
 
   /** Whether the text is a day of a spreadsheet, such as 46105, maybe with a time as 46105.75. */
@@ -106,7 +110,8 @@ public final class DateCells {
 
   private static double parseDayCount(CharSequence text) {
     double days = Double.parseDouble(text.toString().replace(',', '.'));
-    return (double) Math.round(days * DAY) + SPREADSHEET_DAY_ZERO * DAY;
+    double perSecond = text.length() < MILLISECOND_COUNT_LENGTH ? 1 : 1000;
+    return Math.round(days * DAY * perSecond) / perSecond + SPREADSHEET_DAY_ZERO * DAY;
   }
 
   /** Returns seconds since midnight, or NaN if the text is no time of a day. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the number of a cell so that a parser for the same column reads it again. */
@@ -27,7 +28,7 @@ public final class ValueText {
         }
         case TIME -> {
           if (value >= 0 && value < DAY) {
-            return LocalTime.ofSecondOfDay((long) value).toString();
+            return LocalTime.MIDNIGHT.plus(Math.round(value * 1000), ChronoUnit.MILLIS).toString();
           }
         }
         case DECIMAL_POINT, DECIMAL_COMMA, YES_NO -> {

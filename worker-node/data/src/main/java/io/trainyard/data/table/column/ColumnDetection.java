@@ -157,7 +157,9 @@ public final class ColumnDetection {
     for (int i = 0; i < profiles.size(); i++) {
       ColumnProfile profile = profiles.get(i);
       if (!layout.unnamed().get(i) || !layout.header() || profile.gaps() < profile.cells()) {
-        columns.add(rules.understand(i, layout.names().get(i), profile, askedUses.get(i)));
+        String name = layout.names().get(i);
+        ColumnUse implied = EpochDetection.isClear(name, profile) ? ColumnUse.DATE : null;
+        columns.add(rules.understand(i, name, profile, askedUses.getOrDefault(i, implied)));
       }
     }
     TableColumn label = label(classColumn(columns), rules);

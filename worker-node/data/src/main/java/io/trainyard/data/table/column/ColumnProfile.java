@@ -167,6 +167,10 @@ public final class ColumnProfile {
     return times;
   }
 
+  boolean hasUnit() {
+    return !unit.isEmpty();
+  }
+
   boolean hasMixedUnits() {
     return mixedUnits;
   }

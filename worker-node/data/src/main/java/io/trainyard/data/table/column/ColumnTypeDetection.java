@@ -20,7 +20,7 @@ final class ColumnTypeDetection {
   private static final double LAST_DAY_COUNT = 60_000;
 
   /** How the last word of a column's name says that it has dates, as in created_at. */
-  private static final Pattern DATE_NAME =
+  static final Pattern DATE_NAME =
       Pattern.compile("dates?|.*datum|datetime|timestamp|dob|on|at|fecha|дата|.*(日期|日付|年月日|날짜)");
 
   private final boolean decimalComma;
@@ -115,7 +115,7 @@ final class ColumnTypeDetection {
       return NumericColumnFormat.TIME;
     }
     if (dates.count() == 0) {
-      return hasCompactDates(profile) || hasDayCounts(profile)
+      return hasCompactDates(profile) || hasDayCounts(profile) || EpochDetection.fits(profile)
           ? NumericColumnFormat.DATE_YEAR_FIRST
           : numberSyntax(profile);
     }

@@ -7,7 +7,8 @@ import io.trainyard.data.table.format.ArffFile;
 import io.trainyard.data.table.format.ConversionLimits;
 import io.trainyard.data.table.format.FixedWidthFile;
 import io.trainyard.data.table.format.JsonLinesFile;
-import io.trainyard.data.table.format.ParquetFile;
+import io.trainyard.data.table.format.ParquetTable;
+import io.trainyard.data.table.format.ParquetTable.Part;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -28,8 +30,10 @@ import java.util.zip.ZipException;
  *
  * @param temporary whether closing deletes the file
  * @param warnings what people should know about the conversion
+ * @param unreadColumns the columns that the text lacks, because cells cannot hold their values
  */
-record ConvertedFile(Path path, Origin origin, boolean temporary, List<String> warnings)
+record ConvertedFile(
+    Path path, Origin origin, boolean temporary, List<String> warnings, List<String> unreadColumns)
     implements Closeable {
   /** What the file was. All but text have commas between their cells after the conversion. */
   enum Origin {
@@ -87,7 +91,7 @@ record ConvertedFile(Path path, Origin origin, boolean temporary, List<String> w
       start = in.readNBytes(HEAD_BYTES);
     }
     if (PARQUET.matcher(new String(start, StandardCharsets.ISO_8859_1)).lookingAt()) {
-      return convert(Origin.PARQUET, folder, text -> convertParquet(file, text));
+      return ofParquet(file.name(), List.of(new Part(file.name(), Map.of(), file::path)), folder);
     }
     String raw =
         new String(start, StandardCharsets.ISO_8859_1)
@@ -110,14 +114,14 @@ record ConvertedFile(Path path, Origin origin, boolean temporary, List<String> w
             Origin.SHEET, folder, text -> convertFixedWidth(file, encoding, lines, text));
       }
     }
-    return new ConvertedFile(file.path(), Origin.TEXT, temporary, List.of());
+    return new ConvertedFile(file.path(), Origin.TEXT, temporary, List.of(), List.of());
   }
 
   static ConvertedFile convert(Origin origin, Path folder, Conversion conversion)
       throws IOException {
     Path text = Files.createTempFile(folder, "table-", ".txt");
     try {
-      return new ConvertedFile(text, origin, true, conversion.write(text));
+      return new ConvertedFile(text, origin, true, conversion.write(text), List.of());
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(text);
       throw e;
@@ -151,9 +155,10 @@ record ConvertedFile(Path path, Origin origin, boolean temporary, List<String> w
     return List.of();
   }
 
-  private static List<String> convertParquet(DatasetFile file, Path text) throws IOException {
-    ParquetFile.convert(file.name(), file.path(), LIMITS, text);
-    return List.of();
+  static ConvertedFile ofParquet(String name, List<Part> parts, Path folder) throws IOException {
+    ParquetTable table = ParquetTable.of(name, parts, folder, LIMITS);
+    ConvertedFile text = convert(Origin.PARQUET, folder, table::writeTo);
+    return new ConvertedFile(text.path, text.origin, true, text.warnings, table.unreadColumns());
   }
 
   private static BufferedReader open(DatasetFile file, TextEncoding encoding) throws IOException {

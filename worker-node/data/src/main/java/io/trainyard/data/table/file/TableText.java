@@ -1,5 +1,6 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -73,6 +74,18 @@ public final class TableText implements Closeable {
       warnings.add(encoding.doubt());
     }
     return warnings;
+  }
+
+  /** Throws INVALID_DATASET if the label is a column that could not be read. */
+  public void checkLabel(@Nullable String label) {
+    if (label != null && file.unreadColumns().stream().anyMatch(label.strip()::equalsIgnoreCase)) {
+      String column = Words.printable(label.strip());
+      throw DatasetErrors.invalidOption(
+              "label",
+              "Column %s has lists, maps or binary data, so it cannot be the label. Save it with one class or number in each row."
+                  .formatted(column))
+          .withReason(ReasonCode.LABEL_UNREAD, column);
+    }
   }
 
   /** The character between the cells, if the format fixes it, as that of a workbook does. */

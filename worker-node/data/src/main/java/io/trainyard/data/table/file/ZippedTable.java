@@ -23,7 +23,8 @@ import java.util.zip.ZipFile;
 
 /** Finds the table in a zip archive, which may also be a spreadsheet or another document. */
 final class ZippedTable {
-  private static final long MAX_DIRECTORY_BYTES = 1 << 20;
+  /** Enough for 20,000 parts with the long names that Spark gives them. */
+  static final long MAX_DIRECTORY_BYTES = 4 << 20;
 
   private ZippedTable() {}
 
@@ -45,6 +46,10 @@ final class ZippedTable {
             Origin.SHEET,
             folder,
             text -> OpenDocumentSheet.convert(file.name(), zip, ConvertedFile.LIMITS, text));
+      }
+      ParquetParts parts = new ParquetParts(file.name(), zip);
+      if (parts.fillArchive()) {
+        return parts.convert(folder);
       }
       ZipEntry table = findTable(file.name(), zip);
       ConvertedFile.checkSize(file.name(), table.getSize());
@@ -85,7 +90,9 @@ final class ZippedTable {
                       files.isEmpty() ? ReasonCode.FILE_EMPTY : ReasonCode.FILE_PACKED, name);
             });
     List<? extends ZipEntry> tables =
-        files.size() == 1 ? files : files.stream().filter(ZippedTable::isTable).toList();
+        files.size() == 1
+            ? files
+            : files.stream().filter(entry -> hasTableName(entry.getName())).toList();
     if (tables.size() == 1) {
       return tables.get(0);
     }
@@ -108,10 +115,8 @@ final class ZippedTable {
     return !entry.isDirectory() && !SystemFiles.isSystemPath(entry.getName());
   }
 
-  private static boolean isTable(ZipEntry entry) {
-    return entry
-        .getName()
-        .toLowerCase(Locale.ROOT)
+  static boolean hasTableName(String name) {
+    return name.toLowerCase(Locale.ROOT)
         .matches(".*\\.(csv|tsv|tab|data|arff|jsonl|ndjson|parquet)");
   }
 }

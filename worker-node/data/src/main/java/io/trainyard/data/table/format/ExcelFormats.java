@@ -6,6 +6,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ final class ExcelFormats {
   private static final int DAYS_UNTIL_1904 = 1462;
   private static final double LAST_DAY = 2_958_466;
   private static final int MAX_SCALE = 400;
+
+  /** Spreadsheets keep times to the millisecond. */
+  private static final long DAY_MILLIS = 24 * 60 * 60 * 1000;
 
   /** Excel counts a 29 February 1900, which did not exist. */
   private static final int FALSE_LEAP_DAY = 60;
@@ -101,9 +105,16 @@ final class ExcelFormats {
   }
 
   /** Writes a length of time as hours, minutes and seconds, even if it exceeds a day. */
-  static String duration(long seconds) {
+  static String duration(long millis) {
+    long seconds = millis / 1000;
     return String.format(
-        Locale.ROOT, "%02d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
+            Locale.ROOT,
+            "%02d:%02d:%02d.%03d",
+            seconds / 3600,
+            seconds / 60 % 60,
+            seconds % 60,
+            millis % 1000)
+        .replace(".000", "");
   }
 
   /** An exponent beyond the range of a spreadsheet would fill the memory with zeros. */
@@ -137,19 +148,21 @@ final class ExcelFormats {
       if (kind == Kind.NUMBER || !(value >= 0 && value < LAST_DAY)) {
         return shown(number).stripTrailingZeros().toPlainString();
       }
-      return kind == Kind.DATE ? date(value) : duration(Math.round(value * 24 * 60 * 60));
+      return kind == Kind.DATE ? date(value) : duration(Math.round(value * DAY_MILLIS));
     } catch (NumberFormatException e) {
       return number;
     }
   }
 
   private String date(double days) {
-    long seconds = Math.round(days * 24 * 60 * 60);
+    long millis = Math.round(days * DAY_MILLIS);
     if (days < 1) {
-      return LocalTime.ofSecondOfDay(Math.min(seconds, 24 * 60 * 60 - 1)).toString();
+      return LocalTime.MIDNIGHT
+          .plus(Math.min(millis, DAY_MILLIS - 1), ChronoUnit.MILLIS)
+          .toString();
     }
     int shift = from1904 ? DAYS_UNTIL_1904 : days < FALSE_LEAP_DAY ? 1 : 0;
-    LocalDateTime time = DAY_ZERO.plusDays(shift).plusSeconds(seconds);
+    LocalDateTime time = DAY_ZERO.plusDays(shift).plus(millis, ChronoUnit.MILLIS);
     return time.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? time.toLocalDate().toString()
         : time.toString();

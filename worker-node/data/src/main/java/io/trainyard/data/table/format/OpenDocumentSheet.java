@@ -115,8 +115,8 @@ public final class OpenDocumentSheet {
   private static String time(String value) {
     try {
       Duration time = Duration.parse(value);
-      return time.isNegative() ? "" : ExcelFormats.duration(time.toSeconds());
-    } catch (DateTimeParseException e) {
+      return time.isNegative() ? "" : ExcelFormats.duration(time.plusNanos(500_000).toMillis());
+    } catch (DateTimeParseException | ArithmeticException e) {
       return "";
     }
   }

@@ -1,11 +1,10 @@
 package io.trainyard.data.table.format;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.data.staging.DatasetErrors;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.schema.PrimitiveType;
@@ -13,45 +12,56 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type.Repetition;
 
 /**
- * A column of a Parquet file with one value in each row.
+ * A column of a Parquet file.
  *
- * @param path the names of the fields around it, and its own
+ * @param path the names of the fields around it, and its own; they end at a list or a map
  * @param definitionLevel how many of these fields may be missing
+ * @param repeated whether it belongs to a list or a map, and so has any number of values in a row
  */
-record ParquetColumn(List<String> path, int definitionLevel, SchemaElement element) {
-  private static final int MAX_DEPTH = 20;
+record ParquetColumn(
+    List<String> path, int definitionLevel, boolean repeated, SchemaElement element) {
+  private static final int MAX_DEPTH = 100;
 
-  /** Throws INVALID_DATASET if a column has lists or maps. */
-  static List<ParquetColumn> of(String file, List<SchemaElement> schema) {
+  /** The columns in the order in which a row group has them. */
+  static List<ParquetColumn> of(List<SchemaElement> schema) {
     Iterator<SchemaElement> elements = schema.iterator();
     List<ParquetColumn> columns = new ArrayList<>();
-    new ParquetColumn(List.of(), 0, elements.next()).addFields(file, elements, columns);
+    new ParquetColumn(List.of(), 0, false, elements.next()).addFields(elements, 0, columns);
     return columns;
   }
 
-  private void addFields(String file, Iterator<SchemaElement> elements, List<ParquetColumn> into) {
+  private void addFields(Iterator<SchemaElement> elements, int depth, List<ParquetColumn> into) {
+    if (depth > MAX_DEPTH) {
+      throw new IllegalArgumentException("fields are nested too deeply");
+    }
     for (int i = 0; i < element.getNum_children(); i++) {
-      SchemaElement field = elements.next();
-      List<String> inner = new ArrayList<>(path);
-      inner.add(field.getName());
-      if (field.getRepetition_type() == FieldRepetitionType.REPEATED || inner.size() > MAX_DEPTH) {
-        throw DatasetErrors.invalidFile(
-            "%s has lists in column %s: save it without this column, or with a column for each value."
-                .formatted(file, Words.printable(inner.get(0))));
-      }
-      int optional = field.getRepetition_type() == FieldRepetitionType.OPTIONAL ? 1 : 0;
-      ParquetColumn column = new ParquetColumn(inner, definitionLevel + optional, field);
-      if (field.getNum_children() > 0) {
-        column.addFields(file, elements, into);
+      ParquetColumn column = inner(elements.next());
+      if (column.element.getNum_children() > 0) {
+        column.addFields(elements, depth + 1, into);
       } else {
         into.add(column);
       }
     }
   }
 
-  /** The row numbers of pandas have no name, as in its CSV files, so that they count as ids. */
+  private ParquetColumn inner(SchemaElement field) {
+    List<String> inner = new ArrayList<>(path);
+    if (!repeated) {
+      inner.add(field.getName());
+    }
+    boolean several =
+        field.getRepetition_type() == FieldRepetitionType.REPEATED
+            || field.getConverted_type() == ConvertedType.LIST
+            || field.getConverted_type() == ConvertedType.MAP;
+    int optional = field.getRepetition_type() == FieldRepetitionType.OPTIONAL ? 1 : 0;
+    return new ParquetColumn(inner, definitionLevel + optional, repeated || several, field);
+  }
+
+  /**
+   * The row numbers of pandas and Dask have no name, as in CSV files, so that they count as ids.
+   */
   String title() {
-    return String.join(".", path).replaceFirst("^__index_level_\\d+__$", "");
+    return String.join(".", path).replaceFirst("^__(index_level_\\d+|null_dask_index)__$", "");
   }
 
   ColumnDescriptor descriptor() {

@@ -1,7 +1,5 @@
 package io.trainyard.data.table.format;
 
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,7 +9,6 @@ import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
@@ -25,7 +22,7 @@ import org.apache.parquet.io.api.PrimitiveConverter;
  * A Parquet file. Apache's library decodes the values; its reader of whole files is not used,
  * because that needs Hadoop and holds a whole row group. One page of one column is in memory.
  */
-public final class ParquetFile {
+final class ParquetFile {
   private static final String MAGIC = "PAR1";
   private static final int TAIL_BYTES = Integer.BYTES + MAGIC.length();
   private static final int MAX_FOOTER_BYTES = 16 << 20;
@@ -33,50 +30,72 @@ public final class ParquetFile {
   private final String name;
   private final FileChannel file;
   private final ConversionLimits limits;
+  private final PageBuffers buffers;
+  private final List<RowGroup> groups;
+  private final List<ParquetColumn> columns;
 
-  private ParquetFile(String name, FileChannel file, ConversionLimits limits) {
+  /**
+   * Reads the footer. Like all methods, it reports damage with runtime exceptions of many kinds.
+   */
+  ParquetFile(String name, FileChannel file, ConversionLimits limits, PageBuffers buffers) {
     this.name = name;
     this.file = file;
     this.limits = limits;
-  }
-
-  /** Writes the table as text with a header. Needs a temporary file beside the text. */
-  public static void convert(String name, Path source, ConversionLimits limits, Path text)
-      throws IOException {
-    try (FileChannel file = FileChannel.open(source);
-        CommaTextWriter out = new CommaTextWriter(name, text, limits)) {
-      new ParquetFile(name, file, limits).write(out, text.resolveSibling("."));
-    } catch (TrainyardException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      // The library reports damage with exceptions of many kinds.
-      throw DatasetErrors.invalidFile(name + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, name);
-    }
-  }
-
-  private void write(CommaTextWriter out, Path folder) throws IOException {
-    FileMetaData footer = footer();
-    List<ParquetColumn> columns = ParquetColumn.of(name, footer.getSchema());
+    this.buffers = buffers;
+    FileMetaData footer = footer(name, file);
+    this.groups = footer.getRow_groups().stream().filter(group -> group.getNum_rows() > 0).toList();
+    this.columns = ParquetColumn.of(footer.getSchema());
     limits.checkColumns(name, columns.size());
-    if (footer.getRow_groups().stream().mapToDouble(RowGroup::getNum_rows).sum() * columns.size()
-        > limits.maxBytes()) {
+    if (rows() * columns.size() > limits.maxBytes()) {
       throw limits.tooLarge(name);
     }
-    out.row(columns.stream().map(ParquetColumn::title).toList());
-    for (RowGroup group : footer.getRow_groups()) {
-      if (group.getNum_rows() > 0) {
-        try (TransposedCells cells = new TransposedCells(name, folder, limits)) {
-          for (int i = 0; i < columns.size(); i++) {
-            copy(columns.get(i), group.getColumns().get(i).getMeta_data(), group, cells);
-          }
-          cells.writeRows(group.getNum_rows(), out);
+  }
+
+  List<ParquetColumn> columns() {
+    return columns;
+  }
+
+  /** As a double, which the counts of a damaged file cannot overflow. */
+  double rows() {
+    return groups.stream().mapToDouble(RowGroup::getNum_rows).sum();
+  }
+
+  List<RowGroup> groups() {
+    return groups;
+  }
+
+  /** Whether a column has neither lists nor binary data. */
+  boolean isReadable(int index) throws IOException {
+    ParquetColumn column = columns.get(index);
+    if (column.repeated() || !ParquetValues.mayBeBinary(column.element())) {
+      return !column.repeated();
+    }
+    for (RowGroup group : groups) {
+      ColumnReader values = open(index, group);
+      for (long row = 0; row < group.getNum_rows(); row++) {
+        if (isPresent(values) && !ParquetValues.isText(values.getBinary(), limits)) {
+          return false;
         }
+        values.consume();
       }
+    }
+    return true;
+  }
+
+  void copy(int index, RowGroup group, TransposedCells cells) throws IOException {
+    ColumnReader values = open(index, group);
+    for (long row = 0; row < group.getNum_rows(); row++) {
+      cells.add(
+          isPresent(values) ? ParquetValues.text(name, columns.get(index), values, limits) : "");
+      values.consume();
     }
   }
 
-  private FileMetaData footer() {
+  private static boolean isPresent(ColumnReader values) {
+    return values.getCurrentDefinitionLevel() >= values.getDescriptor().getMaxDefinitionLevel();
+  }
+
+  private static FileMetaData footer(String name, FileChannel file) {
     try {
       long end = file.size() - TAIL_BYTES;
       ByteBuffer tail = ByteBuffer.allocate(TAIL_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -97,25 +116,16 @@ public final class ParquetFile {
     }
   }
 
-  private void copy(
-      ParquetColumn column, ColumnMetaData chunk, RowGroup group, TransposedCells cells)
-      throws IOException {
+  private ColumnReader open(int index, RowGroup group) throws IOException {
+    ParquetColumn column = columns.get(index);
+    ColumnMetaData chunk = group.getColumns().get(index).getMeta_data();
     if (chunk.getNum_values() != group.getNum_rows()) {
       throw new IllegalArgumentException("a column has another length than its row group");
     }
-    ColumnReader values =
-        new ColumnReaderImpl(
-            column.descriptor(),
-            new ParquetPages(name, file, chunk, column.definitionLevel()),
-            new PrimitiveConverter() {},
-            null);
-    cells.startColumn();
-    for (long row = 0; row < group.getNum_rows(); row++) {
-      cells.add(
-          values.getCurrentDefinitionLevel() < column.definitionLevel()
-              ? ""
-              : ParquetValues.text(name, column, values, limits));
-      values.consume();
-    }
+    return new ColumnReaderImpl(
+        column.descriptor(),
+        new ParquetPages(name, file, chunk, column.definitionLevel(), buffers),
+        new PrimitiveConverter() {},
+        null);
   }
 }

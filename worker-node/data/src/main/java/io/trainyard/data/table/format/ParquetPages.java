@@ -3,17 +3,17 @@ package io.trainyard.data.table.format;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.lz4.BlockLZ4CompressorInputStream;
 import org.apache.commons.compress.compressors.snappy.SnappyCompressorInputStream;
+import org.apache.parquet.bytes.ByteBufferInputStream;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.page.DataPage;
@@ -33,7 +33,6 @@ import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 
 /** Unpacks the pages of one column in a row group, one after the other. Not thread-safe. */
 final class ParquetPages implements PageReader {
-  private static final int MAX_PAGE_BYTES = 64 << 20;
   private static final int MAX_DICTIONARY_VALUES = 1 << 21;
   private static final int MAX_HEADER_BYTES = 4 << 20;
   private static final int SNAPPY_WINDOW = 1 << 16;
@@ -41,13 +40,15 @@ final class ParquetPages implements PageReader {
   private final String name;
   private final ColumnMetaData chunk;
   private final int definitionLevel;
+  private final PageBuffers buffers;
   private final InputStream in;
 
   /** The header of a page whose content is not read yet. */
   private @Nullable PageHeader pending;
 
   /** Takes over the position of the file. */
-  ParquetPages(String name, FileChannel file, ColumnMetaData chunk, int definitionLevel)
+  ParquetPages(
+      String name, FileChannel file, ColumnMetaData chunk, int definitionLevel, PageBuffers buffers)
       throws IOException {
     long dictionary = chunk.getDictionary_page_offset();
     long data = chunk.getData_page_offset();
@@ -55,6 +56,7 @@ final class ParquetPages implements PageReader {
     this.name = name;
     this.chunk = chunk;
     this.definitionLevel = definitionLevel;
+    this.buffers = buffers;
     this.in = new BufferedInputStream(Channels.newInputStream(file));
   }
 
@@ -73,7 +75,9 @@ final class ParquetPages implements PageReader {
       }
       int values = header.getDictionary_page_header().getNum_values();
       if (values > MAX_DICTIONARY_VALUES) {
-        throw tooLarge();
+        throw DatasetErrors.invalidFile(
+            name
+                + " has too many different values in a row group: save it with smaller row groups, or as CSV.");
       }
       BytesInput bytes = unpack(content(header), 0, header, chunk.getCodec());
       return new DictionaryPage(bytes, values, Encoding.PLAIN);
@@ -97,10 +101,6 @@ final class ParquetPages implements PageReader {
   private PageHeader nextHeader() throws IOException {
     PageHeader header = pending == null ? readHeader() : pending;
     pending = null;
-    if (Math.max(header.getCompressed_page_size(), header.getUncompressed_page_size())
-        > MAX_PAGE_BYTES) {
-      throw tooLarge();
-    }
     return header;
   }
 
@@ -131,7 +131,7 @@ final class ParquetPages implements PageReader {
   /** Such a page starts with its levels, which are never compressed. */
   private DataPageV2 secondVersion(PageHeader header) throws IOException {
     DataPageHeaderV2 page = header.getData_page_header_v2();
-    byte[] content = content(header);
+    ByteBuffer content = content(header);
     int repetitions = page.getRepetition_levels_byte_length();
     int definitions = page.getDefinition_levels_byte_length();
     CompressionCodec codec =
@@ -140,18 +140,18 @@ final class ParquetPages implements PageReader {
         page.getNum_rows(),
         page.getNum_nulls(),
         page.getNum_values(),
-        BytesInput.from(content, 0, repetitions),
-        BytesInput.from(content, repetitions, definitions),
+        BytesInput.from(content.slice(0, repetitions)),
+        BytesInput.from(content.slice(repetitions, definitions)),
         Encoding.valueOf(page.getEncoding().name()),
         unpack(content, repetitions + definitions, header, codec),
         null);
   }
 
-  private byte[] content(PageHeader header) throws IOException {
-    byte[] content = exactly(in, header.getCompressed_page_size());
+  private ByteBuffer content(PageHeader header) throws IOException {
+    ByteBuffer content = buffers.read(in, header.getCompressed_page_size());
     if (header.isSetCrc()) {
       CRC32 sum = new CRC32();
-      sum.update(content);
+      sum.update(content.duplicate());
       if ((int) sum.getValue() != header.getCrc()) {
         throw new IOException("a page has a wrong checksum");
       }
@@ -159,15 +159,15 @@ final class ParquetPages implements PageReader {
     return content;
   }
 
-  private BytesInput unpack(byte[] content, int from, PageHeader header, CompressionCodec codec)
+  private BytesInput unpack(ByteBuffer content, int from, PageHeader header, CompressionCodec codec)
       throws IOException {
     int size = header.getUncompressed_page_size() - from;
     if (size == 0) {
       return BytesInput.from(new byte[0]);
     }
     try (InputStream plain =
-        unpacking(codec, new ByteArrayInputStream(content, from, content.length - from))) {
-      return BytesInput.from(exactly(plain, size));
+        unpacking(codec, ByteBufferInputStream.wrap(content.slice(from, content.limit() - from)))) {
+      return BytesInput.from(buffers.read(plain, size));
     }
   }
 
@@ -183,19 +183,5 @@ final class ParquetPages implements PageReader {
               "%s is compressed with %s: save it with Snappy, zstd or gzip."
                   .formatted(name, codec));
     };
-  }
-
-  private static byte[] exactly(InputStream in, int size) throws IOException {
-    byte[] bytes = new byte[size];
-    if (in.readNBytes(bytes, 0, size) < size) {
-      throw new EOFException("a page is shorter than its header says");
-    }
-    return bytes;
-  }
-
-  private RuntimeException tooLarge() {
-    return DatasetErrors.invalidFile(
-        "%s has a page above the limit of %d MB: save it with smaller row groups, or as CSV."
-            .formatted(name, MAX_PAGE_BYTES >> 20));
   }
 }

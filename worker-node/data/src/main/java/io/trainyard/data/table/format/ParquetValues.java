@@ -1,27 +1,30 @@
 package io.trainyard.data.table.format;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.data.staging.DatasetErrors;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.LogicalType;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.TimeUnit;
+import org.apache.parquet.format.Type;
+import org.apache.parquet.io.api.Binary;
 
 /**
  * Writes the values of a Parquet column as a CSV file would have them. Old files state the meaning
@@ -31,38 +34,59 @@ final class ParquetValues {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
   private static final int MAX_BYTES_OF_CHARACTER = 3;
   private static final LogicalType PLAIN = new LogicalType();
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ISO_LOCAL_TIME;
   private static final DateTimeFormatter MOMENT =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+      new DateTimeFormatterBuilder()
+          .appendPattern("uuuu-MM-dd ")
+          .append(TIME)
+          .toFormatter(Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
 
   private ParquetValues() {}
 
-  /** The current value, which must be present. Throws INVALID_DATASET for binary data. */
+  /** The current value, which must be present. */
   static String text(
       String file, ParquetColumn column, ColumnReader values, ConversionLimits limits) {
     SchemaElement type = column.element();
+    return switch (type.getType()) {
+      case BOOLEAN -> Boolean.toString(values.getBoolean());
+      case FLOAT -> Float.toString(values.getFloat());
+      case DOUBLE -> Double.toString(values.getDouble());
+      case INT32 -> {
+        int value = values.getInteger();
+        yield whole(type, isUnsigned(type) ? Integer.toUnsignedLong(value) : value);
+      }
+      case INT64 -> whole(type, values.getLong());
+      case INT96 -> julian(values.getBinary().toByteBuffer());
+      case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> {
+        limits.checkCell(file, values.getBinary().length() / MAX_BYTES_OF_CHARACTER);
+        yield bytes(type, values.getBinary().getBytes());
+      }
+    };
+  }
+
+  /** Whether a column has bytes without a stated meaning. Old programs write texts like that. */
+  static boolean mayBeBinary(SchemaElement type) {
+    boolean stated =
+        (type.isSetConverted_type() && converted(type) != ConvertedType.BSON)
+            || logical(type).isSetSTRING()
+            || logical(type).isSetUUID()
+            || logical(type).isSetFLOAT16();
+    return !stated
+        && (type.getType() == Type.BYTE_ARRAY || type.getType() == Type.FIXED_LEN_BYTE_ARRAY);
+  }
+
+  static boolean isText(Binary value, ConversionLimits limits) {
+    return value.length() / MAX_BYTES_OF_CHARACTER <= limits.maxCellLength()
+        && utf8(value.getBytes()).filter(text -> text.indexOf('\0') < 0).isPresent();
+  }
+
+  private static Optional<String> utf8(byte[] value) {
     try {
-      return switch (type.getType()) {
-        case BOOLEAN -> Boolean.toString(values.getBoolean());
-        case FLOAT -> Float.toString(values.getFloat());
-        case DOUBLE -> Double.toString(values.getDouble());
-        case INT32 -> {
-          int value = values.getInteger();
-          yield whole(type, isUnsigned(type) ? Integer.toUnsignedLong(value) : value);
-        }
-        case INT64 -> whole(type, values.getLong());
-        case INT96 -> julian(values.getBinary().toByteBuffer());
-        case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> {
-          limits.checkCell(file, values.getBinary().length() / MAX_BYTES_OF_CHARACTER);
-          yield bytes(type, values.getBinary().getBytes());
-        }
-      };
+      return Optional.of(
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString());
     } catch (CharacterCodingException e) {
-      throw DatasetErrors.invalidFile(
-          "%s has binary data in column %s: save it without this column."
-              .formatted(file, Words.printable(column.title())),
-          e);
+      return Optional.empty();
     }
   }
 
@@ -85,7 +109,7 @@ final class ParquetValues {
     };
   }
 
-  private static String bytes(SchemaElement type, byte[] value) throws CharacterCodingException {
+  private static String bytes(SchemaElement type, byte[] value) {
     if (converted(type) == ConvertedType.DECIMAL) {
       return decimal(type, new BigInteger(value));
     }
@@ -95,7 +119,17 @@ final class ParquetValues {
     if (logical(type).isSetFLOAT16()) {
       return Float.toString(half(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).getShort()));
     }
-    return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();
+    if (converted(type) == ConvertedType.INTERVAL) {
+      return interval(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN));
+    }
+    return utf8(value).orElseThrow(() -> new IllegalArgumentException("a text is not in UTF-8"));
+  }
+
+  /** The durations of DuckDB, in seconds: months of 30 days, days, and milliseconds. */
+  private static String interval(ByteBuffer value) {
+    Duration days = Duration.ofDays(30L * value.getInt() + value.getInt());
+    long millis = days.toMillis() + Integer.toUnsignedLong(value.getInt());
+    return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString();
   }
 
   private static String decimal(SchemaElement type, BigInteger digits) {

@@ -56,6 +56,12 @@ final class TransposedCells implements Closeable {
     out.write(bytes);
   }
 
+  void repeat(String cell, long rows) throws IOException {
+    for (long row = 0; row < rows; row++) {
+      add(cell);
+    }
+  }
+
   /** Writes so many rows; each column must have as many cells. */
   void writeRows(long rows, CommaTextWriter text) throws IOException {
     out.flush();

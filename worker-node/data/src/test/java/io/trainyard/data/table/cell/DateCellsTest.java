@@ -2,12 +2,14 @@ package io.trainyard.data.table.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,24 @@ class DateCellsTest {
           .as(written)
           .isEqualTo((double) time.toEpochSecond(ZoneOffset.UTC));
     }
+  }
+
+  @Test
+  void readsMillisecondsInEverySpelling() {
+    Random random = new Random(6);
+    for (int i = 0; i < 1_000; i++) {
+      long millis = random.nextLong(400_000_000_000L, 4_000_000_000_000L);
+      String days = String.format(Locale.ROOT, "%.10f", 25_569 + millis / 86_400_000.0);
+      String iso = Instant.ofEpochMilli(millis).toString();
+      for (String text :
+          List.of(iso, days, millis + "", millis + "000", millis + "000000", millis / 1e3 + "")) {
+        assertThat(DateCells.parseDate(text, false))
+            .as(text)
+            .isCloseTo(millis / 1e3, Offset.offset(1e-5));
+      }
+    }
+    assertThat(DateCells.parseDate("46105.520833", false))
+        .isEqualTo(DateCells.parseDate("2026-03-24 12:30", false));
   }
 
   private static LocalDateTime time(long seconds) {

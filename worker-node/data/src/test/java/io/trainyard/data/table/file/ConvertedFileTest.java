@@ -110,6 +110,9 @@ class ConvertedFileTest {
         "[=0]\"\";yyyy-mm-dd ~ 45292 ~ 2024-01-01",
         "yyyy-mm-dd hh:mm:ss.000 ~ 45292.5 ~ 2024-01-01T12:00",
         "yyyy-mm-dd ~ 1 ~ 1900-01-01",
+        "yyyy-mm-dd hh:mm:ss ~ 45292.5000002315 ~ 2024-01-01T12:00:00.020",
+        "mm:ss.0 ~ 0.500000231481481 ~ 12:00:00.020",
+        "[h]:mm:ss.00 ~ 1.50000023148148 ~ 36:00:00.020",
         "[h]:mm ~ 1.5 ~ 36:00:00",
         "General ~ 1e999999999 ~ 1e999999999",
       })
@@ -135,6 +138,7 @@ class ConvertedFileTest {
         "><annotation><p>note</p></annotation><custom-shape><p>x</p></custom-shape><p>a</p> ~ a",
         "value-type='string' string-value='a'><p>Mr a</p> ~ a",
         "value-type='time' time-value='PT36H05M00S'><p>12:05</p> ~ 36:05:00",
+        "value-type='time' time-value='PT12H00M00.019999999S'><p>12:00</p> ~ 12:00:00.020",
         "value-type='float' value='0' c:value-type='error'><p>Err:502</p> ~ ''",
       })
   void readsTheCellsOfLibreOffice(String cell, String expected) throws IOException {

@@ -37,7 +37,7 @@ class ParquetFileTest {
             BytesUtils.intToBytes(31))
         .column(
             field("at", Type.INT64).setConverted_type(ConvertedType.TIMESTAMP_MICROS),
-            BytesUtils.longToBytes(61_000_000))
+            BytesUtils.longToBytes(61_020_000))
         .column(
             field("price", Type.INT32).setConverted_type(ConvertedType.DECIMAL).setScale(2),
             BytesUtils.intToBytes(-1999))
@@ -57,31 +57,40 @@ class ParquetFileTest {
   @ParameterizedTest
   @EnumSource(names = {"UNCOMPRESSED", "SNAPPY", "GZIP", "ZSTD"})
   void readsValuesWithTheirMeaning(CompressionCodec codec) throws IOException {
-    String row = "\"a,b\",1.5,1970-02-01,1970-01-01 00:01:01,-19.99,4294967295\n";
+    String row = "\"a,b\",1.5,1970-02-01,1970-01-01 00:01:01.02,-19.99,4294967295\n";
 
     assertThat(text(table(codec))).isEqualTo("word,size,day,at,price\n" + row + "\n" + row);
     assertThat(folder.toFile().list()).containsExactly("a");
   }
 
   @Test
-  void refusesListsBinaryDataAndRareCompressionsInOneSentence() throws IOException {
-    byte[] list =
+  void leavesOutListsAndBinaryDataUnlessTheyAreTheLabel() throws IOException {
+    byte[] bytes =
         new ParquetBuilder(CompressionCodec.UNCOMPRESSED)
             .column(
                 field("tags", Type.INT32).setRepetition_type(FieldRepetitionType.REPEATED),
                 new byte[4])
-            .bytes();
-    byte[] binary =
-        new ParquetBuilder(CompressionCodec.UNCOMPRESSED)
             .column(field("photo", Type.BYTE_ARRAY), new byte[] {1, 0, 0, 0, -1})
+            .column(field("size", Type.INT32), new byte[4])
             .bytes();
 
-    assertThatThrownBy(() -> text(list)).hasMessageStartingWith("a has lists in column tags");
-    assertThatThrownBy(() -> text(binary))
-        .hasMessageStartingWith("a has binary data in column photo");
+    try (TableText text =
+        TableText.open(new DatasetFile(Files.write(folder.resolve("a"), bytes), "a"), folder)) {
+      assertThat(text.head()).isEqualTo("size\n0\n\n0\n");
+      assertThat(text.warnings())
+          .containsExactly("Columns with lists, maps or binary data were left out: tags, photo.");
+      text.checkLabel("size");
+      assertThatThrownBy(() -> text.checkLabel("Tags"))
+          .hasMessageContaining("so it cannot be the label");
+    }
+  }
+
+  @Test
+  void refusesRareCompressionsAndCutFilesInOneSentence() {
     assertThatThrownBy(() -> text(table(CompressionCodec.BROTLI)))
         .hasMessageStartingWith("a is compressed with BROTLI");
-    assertThatThrownBy(() -> text(Arrays.copyOf(list, 40))).hasMessage("a is damaged or cut off.");
+    assertThatThrownBy(() -> text(Arrays.copyOf(table(CompressionCodec.GZIP), 40)))
+        .hasMessage("a is damaged or cut off.");
   }
 
   /** The four bytes spell a length or a count that needs gigabytes. */

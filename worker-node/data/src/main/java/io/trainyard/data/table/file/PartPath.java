@@ -1,0 +1,104 @@
+package io.trainyard.data.table.file;
+
+import io.trainyard.contract.dataset.SystemFiles;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The path of a file in a folder of Parquet parts, such as year=2024/part-0.parquet. */
+public record PartPath(List<String> folders, String file) {
+  private static final Pattern PARQUET = Pattern.compile("(?is).*\\.(parquet|parq|pq)");
+
+  /** How Spark, Dask and pyarrow call parts. */
+  private static final Pattern WRITERS_NAME = Pattern.compile("part[-.]\\d|\\p{XDigit}{32}");
+
+  private static final Pattern SPLIT =
+      Pattern.compile("(?<![a-z])(train|test|val|dev)(ing|id|idation)?(?![a-z])");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+  private static final String NO_VALUE = "__HIVE_DEFAULT_PARTITION__";
+
+  static PartPath of(String path) {
+    // Windows PowerShell separates folders by backslashes.
+    List<String> names = List.of(path.replaceFirst("^\\./", "").split("[/\\\\]", -1));
+    return new PartPath(names.subList(0, names.size() - 1), names.get(names.size() - 1));
+  }
+
+  /** Whether there are tables among the paths, and all of them are parts of this kind. */
+  public static boolean areAll(Stream<String> tables, Predicate<PartPath> kind) {
+    List<PartPath> paths =
+        tables
+            .map(PartPath::of)
+            .filter(path -> !path.isIgnored() && !path.file.endsWith(".txt"))
+            .toList();
+    return !paths.isEmpty() && paths.stream().allMatch(kind.and(PartPath::isPart));
+  }
+
+  /** Whether it is a file such as _SUCCESS or _temporary/0.parquet, or one that a system added. */
+  boolean isIgnored() {
+    return file.isEmpty()
+        || isHidden(file)
+        || folders.stream().anyMatch(folder -> isHidden(folder) && !isPartition(folder));
+  }
+
+  private static boolean isHidden(String name) {
+    return name.startsWith("_") || SystemFiles.isSystemFile(name);
+  }
+
+  boolean isPart() {
+    return !isIgnored() && PARQUET.matcher(file).matches();
+  }
+
+  public boolean isInPartition() {
+    return !folders.isEmpty() && isPartition(folders.get(folders.size() - 1));
+  }
+
+  /** Whether a program named it as a part, so that it is no recording of its own. */
+  public boolean hasNameOfPart() {
+    return WRITERS_NAME.matcher(file).lookingAt()
+        || (isInPartition() && file.matches("(data_\\d+|0+)\\.parquet"));
+  }
+
+  private static boolean isPartition(String folder) {
+    return folder.indexOf('=') > 0;
+  }
+
+  /** Is equal for the parts of one table: their other folders, and a word such as train. */
+  List<Object> table() {
+    Matcher split = SPLIT.matcher(file.toLowerCase(Locale.ROOT));
+    List<String> others = folders.stream().filter(folder -> !isPartition(folder)).toList();
+    return List.of(others, split.find() ? split.group(1) : "");
+  }
+
+  Map<String, String> partition() {
+    Map<String, String> cells = new LinkedHashMap<>();
+    for (String folder : folders.stream().filter(PartPath::isPartition).toList()) {
+      String[] pair = folder.split("=", 2);
+      cells.put(unescaped(pair[0]), pair[1].equals(NO_VALUE) ? "" : unescaped(pair[1]));
+    }
+    return cells;
+  }
+
+  /** A plus, and a percent sign without a code, stand for themselves. */
+  private static String unescaped(String text) {
+    String escaped = text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
+    return Normalizer.normalize(
+        URLDecoder.decode(escaped, StandardCharsets.UTF_8), Normalizer.Form.NFC);
+  }
+
+  /** Sorts month=2 before month=10, which keeps the rows of a log in order. */
+  String sortKey() {
+    return NUMBER.matcher(whole()).replaceAll(n -> "0".repeat(9 - n.group().length()) + n.group());
+  }
+
+  String whole() {
+    return folders.isEmpty() ? file : String.join("/", folders) + "/" + file;
+  }
+}

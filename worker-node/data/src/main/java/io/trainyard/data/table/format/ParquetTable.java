@@ -1,0 +1,209 @@
+package io.trainyard.data.table.format;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.staging.DatasetErrors;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.parquet.format.RowGroup;
+
+/**
+ * A table of one or more Parquet files, whose columns are matched by name. The files are read
+ * twice, because any of them may add a column. Not thread-safe.
+ */
+public final class ParquetTable {
+  private static final int NAMED = 10;
+
+  /**
+   * One of the files.
+   *
+   * @param partition the cells that its folders give to all its rows, by column
+   */
+  public record Part(String name, Map<String, String> partition, Source source) {}
+
+  /** Provides a file until the next one is asked for. */
+  public interface Source {
+    Path file() throws IOException;
+  }
+
+  private interface Visitor {
+    void visit(Part part, ParquetFile file) throws IOException;
+  }
+
+  /** Several columns of a file can have the same title, so they are counted. */
+  private record Key(String title, int twin) {}
+
+  private final String name;
+  private final Path folder;
+  private final ConversionLimits limits;
+  private final Map<Key, Integer> partsWithColumn = new LinkedHashMap<>();
+  private final Set<String> unread = new LinkedHashSet<>();
+  private final List<Part> filled = new ArrayList<>();
+  private final List<String> emptyFiles = new ArrayList<>();
+  private Set<Key> firstColumns = Set.of();
+  private long headerLength;
+  private double rows;
+
+  private ParquetTable(String name, Path folder, ConversionLimits limits) {
+    this.name = name;
+    this.folder = folder;
+    this.limits = limits;
+  }
+
+  /**
+   * Finds the columns.
+   *
+   * @param folder for temporary files
+   */
+  public static ParquetTable of(String name, List<Part> parts, Path folder, ConversionLimits limits)
+      throws IOException {
+    ParquetTable table = new ParquetTable(name, folder, limits);
+    table.forEach(parts, table::addColumns);
+    if (table.filled.isEmpty()) {
+      throw DatasetErrors.invalidFile(name + " has no rows.").withReason(ReasonCode.NO_ROWS, name);
+    }
+    table.partsWithColumn.keySet().removeIf(key -> table.unread.contains(key.title()));
+    if (table.partsWithColumn.isEmpty()) {
+      throw DatasetErrors.invalidFile(
+              name + " has only lists, maps or binary data: save it with a column for each value.")
+          .withReason(ReasonCode.NO_INPUTS);
+    }
+    return table;
+  }
+
+  private void addColumns(Part part, ParquetFile file) throws IOException {
+    if (file.groups().isEmpty()) {
+      return;
+    }
+    Map<Key, Integer> own = positions(file);
+    checkRelated(part, own.keySet());
+    for (Map.Entry<Key, Integer> column : own.entrySet()) {
+      if (!file.isReadable(column.getValue())) {
+        unread.add(column.getKey().title());
+      }
+    }
+    Set<Key> keys = new LinkedHashSet<>(own.keySet());
+    part.partition().keySet().forEach(title -> keys.add(new Key(title, 0)));
+    for (Key key : keys) {
+      headerLength += partsWithColumn.merge(key, 1, Integer::sum) == 1 ? key.title().length() : 0;
+    }
+    filled.add(part);
+    rows += file.rows();
+    limits.checkColumns(name, partsWithColumn.size());
+    limits.checkRow(name, headerLength);
+    if (rows * partsWithColumn.size() > limits.maxBytes()) {
+      throw limits.tooLarge(name);
+    }
+  }
+
+  /** Files such as customers and orders share few columns; parts gain or lose some at most. */
+  private void checkRelated(Part part, Set<Key> columns) {
+    if (columns.contains(new Key("_hoodie_commit_time", 0)) && !filled.isEmpty()) {
+      throw versioned(name, "Hudi");
+    }
+    long shared = columns.stream().filter(firstColumns::contains).count();
+    if (filled.isEmpty()) {
+      firstColumns = columns;
+    } else if (2 * shared <= Math.min(columns.size(), firstColumns.size())) {
+      throw DatasetErrors.invalidFile(
+              "%s and %s have different columns, so they are no parts of one table. Choose one of them."
+                  .formatted(filled.get(0).name(), part.name()))
+          .withReason(ReasonCode.SEVERAL_TABLES, name);
+    }
+  }
+
+  /** The refusal of a table whose log says which of its files count. */
+  public static TrainyardException versioned(String name, String format) {
+    return DatasetErrors.invalidFile(
+            "%s is a table of %s, whose files can hold deleted and outdated rows. Export it as plain Parquet or CSV."
+                .formatted(name, format))
+        .withReason(ReasonCode.VERSIONED_TABLE, name, format);
+  }
+
+  /** The columns with lists, maps or binary data. */
+  public List<String> unreadColumns() {
+    return List.copyOf(unread);
+  }
+
+  /** Writes the table as text with a header, and returns what people should know about it. */
+  public List<String> writeTo(Path text) throws IOException {
+    try (CommaTextWriter out = new CommaTextWriter(name, text, limits)) {
+      out.row(partsWithColumn.keySet().stream().map(Key::title).toList());
+      forEach(filled, (part, file) -> write(part, file, out));
+    }
+    List<String> incomplete =
+        partsWithColumn.entrySet().stream()
+            .filter(column -> column.getValue() < filled.size())
+            .map(column -> column.getKey().title())
+            .filter(title -> !title.isEmpty())
+            .toList();
+    List<String> notes = new ArrayList<>(note(ImportNote.COLUMNS_UNREAD, unread));
+    notes.addAll(note(ImportNote.COLUMNS_OF_SOME_PARTS, incomplete));
+    notes.addAll(note(ImportNote.EMPTY_PARTS, emptyFiles));
+    return notes;
+  }
+
+  private static List<String> note(ImportNote note, Collection<String> about) {
+    List<String> names = about.stream().map(Words::printable).toList();
+    return names.isEmpty() ? List.of() : List.of(note.sentence(Words.some(names, NAMED)));
+  }
+
+  private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {
+    Map<Key, Integer> own = positions(file);
+    for (RowGroup group : file.groups()) {
+      try (TransposedCells cells = new TransposedCells(name, folder, limits)) {
+        for (Key key : partsWithColumn.keySet()) {
+          cells.startColumn();
+          Integer position = own.get(key);
+          if (position == null) {
+            cells.repeat(part.partition().getOrDefault(key.title(), ""), group.getNum_rows());
+          } else {
+            file.copy(position, group, cells);
+          }
+        }
+        cells.writeRows(group.getNum_rows(), out);
+      }
+    }
+  }
+
+  private static Map<Key, Integer> positions(ParquetFile file) {
+    Map<String, Integer> counts = new HashMap<>();
+    Map<Key, Integer> positions = new LinkedHashMap<>();
+    for (ParquetColumn column : file.columns()) {
+      int twin = counts.merge(column.title(), 1, Integer::sum) - 1;
+      positions.put(new Key(column.title(), twin), positions.size());
+    }
+    return positions;
+  }
+
+  private void forEach(List<Part> parts, Visitor visitor) throws IOException {
+    PageBuffers buffers = new PageBuffers(name, folder, limits);
+    for (Part part : parts) {
+      try (FileChannel file = FileChannel.open(part.source().file())) {
+        if (file.size() == 0) {
+          // Hive leaves such files for tasks without rows, but so does a copy that broke off.
+          emptyFiles.add(part.name());
+        } else {
+          visitor.visit(part, new ParquetFile(part.name(), file, limits, buffers));
+        }
+      } catch (TrainyardException e) {
+        throw e;
+      } catch (RuntimeException e) {
+        // The library reports damage with exceptions of many kinds.
+        throw DatasetErrors.invalidFile(part.name() + " is damaged or cut off.", e)
+            .withReason(ReasonCode.FILE_DAMAGED, part.name());
+      }
+    }
+  }
+}

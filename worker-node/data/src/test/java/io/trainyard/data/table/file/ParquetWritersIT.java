@@ -1,0 +1,115 @@
+package io.trainyard.data.table.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.TableRows;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares every cell with the value that pyarrow, DuckDB or Polars was given. */
+@Tag("long")
+class ParquetWritersIT {
+  @TempDir Path folder;
+
+  @Test
+  void readsAllUsualTypesEncodingsAndCompressions() throws Exception {
+    List<Path> files = WrittenTables.write("types", folder);
+
+    assertThat(files).hasSize(35);
+    for (Path file : files) {
+      assertCells(file, rows(file));
+      try (ConvertedFile converted = ConvertedFile.of(new DatasetFile(file, "a"), folder)) {
+        assertThat(converted.unreadColumns())
+            .as("%s", file)
+            .containsExactly("tags", "counts", "photo", "home.rooms");
+      }
+    }
+  }
+
+  @Test
+  void readsTheUuidsAndDurationsOfDuckDb() throws Exception {
+    Path file = WrittenTables.write("rare_types", folder).get(0);
+
+    assertCells(file, rows(file));
+  }
+
+  @Test
+  void readsPartitionedFolders() throws Exception {
+    List<Path> tables = WrittenTables.write("parts", folder);
+
+    assertThat(tables).hasSize(4);
+    for (Path table : tables) {
+      List<Map<String, String>> rows = rows(zip(table));
+      rows.sort(Comparator.comparing(row -> Integer.valueOf(row.getOrDefault("row", ""))));
+      assertCells(table, rows);
+    }
+  }
+
+  @Test
+  void readsThePageOf75MegabytesThatDuckDbWritesForReviews() throws Exception {
+    Path file = WrittenTables.write("reviews", folder).get(0);
+
+    try (TableText text = TableText.open(new DatasetFile(file, "a"), folder);
+        BufferedReader lines = new BufferedReader(text.reader())) {
+      assertThat(lines.readLine()).isEqualTo("review");
+      for (int i = 0; i < 55_000; i++) {
+        assertThat(lines.readLine())
+            .isEqualTo("Review " + i + ": " + "it works well ".repeat(97) + ".");
+      }
+      assertThat(lines.readLine()).isNull();
+    }
+  }
+
+  private static void assertCells(Path table, List<Map<String, String>> rows) throws IOException {
+    JsonNode expected = new ObjectMapper().readTree(table.resolveSibling("expected.json").toFile());
+    assertThat(rows.get(0)).as("%s", table).hasSize(expected.size());
+    for (Map.Entry<String, JsonNode> column : expected.properties()) {
+      assertThat(rows).hasSize(column.getValue().size());
+      for (int i = 0; i < rows.size(); i++) {
+        JsonNode value = column.getValue().get(i);
+        String cell = rows.get(i).getOrDefault(column.getKey(), "no such column");
+        assertThat(value.isNumber() ? (Object) Double.valueOf(cell) : cell)
+            .as("%s, column %s, row %d", table, column.getKey(), i)
+            .isEqualTo(value.isNumber() ? (Object) value.asDouble() : value.asText());
+      }
+    }
+  }
+
+  private List<Map<String, String>> rows(Path file) throws IOException {
+    List<Map<String, String>> rows = new ArrayList<>();
+    try (TableRows table = TableRows.open(new DatasetFile(file, "a"), folder)) {
+      for (Optional<Map<String, String>> row = table.next(); row.isPresent(); row = table.next()) {
+        rows.add(row.get());
+      }
+    }
+    return rows;
+  }
+
+  private Path zip(Path table) throws IOException {
+    Path zip = folder.resolve("parts.zip");
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip));
+        Stream<Path> files = Files.walk(table)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        out.putNextEntry(new ZipEntry(table.relativize(file).toString()));
+        Files.copy(file, out);
+      }
+    }
+    return zip;
+  }
+}
