@@ -276,6 +276,7 @@ services:
       TRAINYARD_WEIGHTS_DIR: /weights
       # For downloads. Without a value, a variable comes from the user's environment, if it is set there.
       HF_ENDPOINT:
+      HF_TOKEN:
       HTTPS_PROXY:
       HTTP_PROXY:
       NO_PROXY:

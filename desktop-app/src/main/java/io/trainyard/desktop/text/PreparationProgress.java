@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record PreparationProgress(Step step, long done, long total, @Nullable Duration left) {
   private static final Set<String> FETCHING =
-      Set.of(ReasonCode.WEIGHTS_DOWNLOADING.name(), ReasonCode.WEIGHTS_STORING.name());
+      Set.of(
+          ReasonCode.WEIGHTS_DOWNLOADING.name(),
+          ReasonCode.WEIGHTS_RETRYING.name(),
+          ReasonCode.WEIGHTS_STORING.name());
 
   /** The steps in their order. */
   public enum Step {
@@ -42,7 +45,7 @@ public record PreparationProgress(Step step, long done, long total, @Nullable Du
   private static Optional<PreparationProgress> ofWeights(CodedReason reason) {
     List<?> values = reason.values();
     return FETCHING.contains(reason.code())
-            && values.size() == 3
+            && values.size() >= 3
             && values.get(1) instanceof Number done
             && values.get(2) instanceof Number total
         ? Optional.of(

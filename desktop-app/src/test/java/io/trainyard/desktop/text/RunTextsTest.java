@@ -95,4 +95,14 @@ class RunTextsTest {
     assertThat(RunTexts.progress(run)).isEqualTo(0.5);
     assertThat(ReasonTexts.of(new Translations(Language.GERMAN), run)).endsWith("44 von 88 MB");
   }
+
+  @Test
+  void aDownloadThatPausesKeepsItsProgressAndSaysWhy() {
+    CodedReason reason = CodedReason.of(ReasonCode.WEIGHTS_RETRYING, "dinov2-small", 44, 88, 1, 40);
+    RunView run = SampleRuns.run("a", RunState.QUEUED, json -> json.putPOJO("codedReason", reason));
+
+    assertThat(RunTexts.progress(run)).isEqualTo(0.5);
+    assertThat(ReasonTexts.of(new Translations(Language.ENGLISH), run))
+        .endsWith("44 of 88 MB. The hub is busy; next try in 40 s");
+  }
 }

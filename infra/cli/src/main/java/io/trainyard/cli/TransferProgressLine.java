@@ -36,6 +36,14 @@ public final class TransferProgressLine implements TransferProgress {
         total < 0 ? activity + " " + QuantityFormat.bytes(done) : known(done, total));
   }
 
+  /** Shows why nothing moves, until something does. */
+  public void paused(String why) {
+    if (shown) {
+      step.set(-1);
+      commandOutput.redraw(activity + ": " + why);
+    }
+  }
+
   private String known(long done, long total) {
     if (done >= total) {
       return finalText;

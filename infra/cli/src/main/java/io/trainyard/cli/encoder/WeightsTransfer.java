@@ -5,6 +5,7 @@ import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.await.Poller;
 import io.trainyard.client.EncodersClient;
+import io.trainyard.contract.encoder.DownloadRetry;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -42,13 +43,21 @@ record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean j
           poller.pollUntilPresent(
               () -> {
                 EncoderView now = encoders.find(name);
-                (now.state() == EncoderView.State.DOWNLOADING ? download : storing)
-                    .moved(now.doneBytes(), now.bytes());
+                show(now, now.state() == EncoderView.State.DOWNLOADING ? download : storing);
                 return now.state().isFetching() ? Optional.empty() : Optional.of(now);
               },
               POLL_INTERVAL));
     } finally {
       download.clear();
+    }
+  }
+
+  private static void show(EncoderView now, TransferProgressLine line) {
+    DownloadRetry retry = now.retry();
+    if (retry == null) {
+      line.moved(now.doneBytes(), now.bytes());
+    } else {
+      line.paused(retry.words());
     }
   }
 

@@ -145,6 +145,18 @@ class TrainWithEncoderTest {
   }
 
   @Test
+  void theBarSaysWhyADownloadPauses() throws IOException {
+    CodedReason pause = CodedReason.of(ReasonCode.WEIGHTS_RETRYING, "resnet18", 23, 46, 0, 16);
+    runGoes(
+        chosen(ExampleRuns.waiting("r-1", "waits")).putPOJO("codedReason", pause),
+        chosen(ExampleRuns.succeeded("r-1")));
+
+    assertThat(cluster.runInTerminal(80, "train", "--dataset", "d1")).as(cluster.err()).isZero();
+
+    assertThat(cluster.out()).contains(" 50 %  the hub does not answer; next try in 16 s");
+  }
+
+  @Test
   void reportsTheEncodingAsJson() throws IOException {
     ObjectNode encoding = chosen(ExampleRuns.queued("r-1", null)).put("state", "RUNNING");
     ObjectNode progress =

@@ -81,6 +81,10 @@ record DownloadsCheck(Map<String, String> environment, Optional<JavaDownload> ja
         downloader.probe(uri);
         return Optional.empty();
       } catch (DownloadException e) {
+        if (e.server() == DownloadException.Server.BUSY) {
+          // The way there is open, and a download would wait for its turn.
+          return Optional.empty();
+        }
         failures.add(host + ": " + e.getMessage());
       }
     }

@@ -3,6 +3,7 @@ package io.trainyard.contract.download;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * A file to download, and how to recognise it.
@@ -21,6 +22,9 @@ public record Download(URI from, Path target, long minBytes, long maxBytes, Chec
   @FunctionalInterface
   public interface Progress {
     void received(long bytes, long of);
+
+    /** A try has failed, and the next one follows after the pause. */
+    default void waiting(long bytes, Duration pause, DownloadException why) {}
   }
 
   /** Where the bytes are until they are complete. It has the ending of the target. */

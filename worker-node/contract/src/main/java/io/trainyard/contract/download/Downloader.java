@@ -1,6 +1,7 @@
 package io.trainyard.contract.download;
 
 import io.trainyard.contract.download.DownloadException.Kind;
+import io.trainyard.contract.download.DownloadException.Server;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -24,14 +25,16 @@ public final class Downloader {
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Together, the pauses outlast a short loss of the network: 1, 2, 4 and 8 s. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-  private static final int RETRIES = 4;
+  /** The usual patience, as a multiple of the first pause: a minute. */
+  private static final int USUAL_PAUSES = 60;
 
   private final RangeRequests requests;
   private final Duration stallTimeout;
   private final Duration firstPause;
+  private final Patience patience;
+  private final Optional<ServerToken> token;
 
   /**
    * @param environment the variables that name proxies and certificate authorities
@@ -42,13 +45,39 @@ public final class Downloader {
 
   /**
    * @param stallTimeout the longest wait for the next bytes
-   * @param firstPause between two tries that bring no new bytes; it doubles each time
+   * @param firstPause between two tries that bring no new bytes; it doubles four times
    */
   public Downloader(Map<String, String> environment, Duration stallTimeout, Duration firstPause) {
-    this.requests =
-        new RangeRequests(new ProxyVariables(environment), new TrustedAuthorities(environment));
+    this(
+        new RangeRequests(new Connections(environment)),
+        stallTimeout,
+        firstPause,
+        new Patience(Duration.ZERO, firstPause.multipliedBy(USUAL_PAUSES)),
+        Optional.empty());
+  }
+
+  private Downloader(
+      RangeRequests requests,
+      Duration stallTimeout,
+      Duration firstPause,
+      Patience patience,
+      Optional<ServerToken> token) {
+    this.requests = requests;
     this.stallTimeout = stallTimeout;
     this.firstPause = firstPause;
+    this.patience = patience;
+    this.token = token;
+  }
+
+  /** Without this, a missing network is reported at once, and other troubles after a minute. */
+  public Downloader withPatience(Patience other) {
+    return new Downloader(requests, stallTimeout, firstPause, other, token);
+  }
+
+  /** Sends a bearer token to this server and to no other. An empty one is left out. */
+  public Downloader withToken(URI server, String secret) {
+    return new Downloader(
+        requests, stallTimeout, firstPause, patience, ServerToken.of(server, secret));
   }
 
   /**
@@ -80,7 +109,31 @@ public final class Downloader {
 
   /** Throws, within a few seconds, unless the server begins to send the file. */
   public void probe(URI address) throws DownloadException, InterruptedException {
-    try (RangeRequests.Response response = requests.get(address, 0, PROBE_TIMEOUT)) {
+    probeOnce(address, PROBE_TIMEOUT);
+  }
+
+  /** The same within a time limit, in which a server that cannot be reached is tried again. */
+  public void probe(URI address, Duration limit) throws DownloadException, InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    while (true) {
+      try {
+        probeOnce(address, RangeRequests.until(deadline));
+        return;
+      } catch (DownloadException e) {
+        boolean lost = e.kind() == Kind.TEMPORARY && e.server() == Server.UNREACHABLE;
+        // A last try without time for its answer would take the server for a slow one.
+        if (!lost
+            || RangeRequests.until(deadline).compareTo(firstPause.plus(limit.dividedBy(8))) < 0) {
+          throw e;
+        }
+      }
+      pause(firstPause);
+    }
+  }
+
+  private void probeOnce(URI address, Duration timeout)
+      throws DownloadException, InterruptedException {
+    try (Response response = requests.get(address, 0, token, timeout)) {
       if (response.isWebPage()) {
         throw PartFile.webPage();
       }
@@ -88,14 +141,15 @@ public final class Downloader {
   }
 
   /**
-   * A failure leaves nothing. An interruption leaves the part file, where the next call resumes.
+   * A failure or an interruption leaves the part file, where the next call resumes, unless its
+   * bytes are wrong or the disk has failed.
    */
   public void fetch(Download download, Download.Progress progress)
       throws DownloadException, InterruptedException {
     Path folder = Objects.requireNonNull(download.target().getParent());
     try {
       Files.createDirectories(folder);
-      fetchOrDelete(download, new PartFile(download, progress));
+      fetchOrDelete(download, progress);
     } catch (DownloadException e) {
       throw e;
     } catch (ClosedByInterruptException e) {
@@ -105,77 +159,55 @@ public final class Downloader {
     }
   }
 
-  private void fetchOrDelete(Download download, PartFile part)
+  private void fetchOrDelete(Download download, Download.Progress progress)
       throws IOException, InterruptedException {
+    PartFile part = new PartFile(download, progress);
     try {
       boolean resumed = part.bytes() > 0;
-      receiveAll(download, part);
+      if (part.bytes() < download.maxBytes()) {
+        receiveAll(download, part, progress);
+      }
       if (download.check().passes(download.part())) {
         Files.move(download.part(), download.target(), StandardCopyOption.ATOMIC_MOVE);
       } else if (resumed) {
         // What an earlier process left may be damaged, or from another server.
         Files.delete(download.part());
-        fetchOrDelete(download, part);
+        fetchOrDelete(download, progress);
       } else {
-        throw part.wrong("the file that it sends has a wrong checksum");
+        throw part.discard("the file that it sends has a wrong checksum");
       }
-    } catch (ClosedByInterruptException e) {
+    } catch (ClosedByInterruptException | DownloadException e) {
       throw e;
     } catch (IOException e) {
+      // A full disk would also stop Kafka and Cassandra.
       Files.deleteIfExists(download.part());
       throw e;
     }
   }
 
-  /** Only a download that has begun is tried again, so a missing network is reported at once. */
-  private void receiveAll(Download download, PartFile part)
+  private void receiveAll(Download download, PartFile part, Download.Progress progress)
       throws IOException, InterruptedException {
-    boolean complete = advance(download, part, part.bytes());
-    while (!complete) {
-      complete = resume(download, part, part.bytes());
-    }
-  }
-
-  private boolean resume(Download download, PartFile part, long reached)
-      throws IOException, InterruptedException {
-    for (int retries = 0; ; retries++) {
-      try {
-        return advance(download, part, reached);
+    Retries retries = new Retries(patience, firstPause, part.bytes(), System::nanoTime);
+    while (true) {
+      Duration timeout = retries.answerTimeout(stallTimeout);
+      try (Response response = requests.get(download.from(), part.bytes(), token, timeout)) {
+        part.receive(response, stallTimeout);
+        return;
       } catch (DownloadException e) {
-        if (e.kind() != Kind.TEMPORARY) {
-          throw e;
-        }
-        if (retries == RETRIES) {
-          throw new DownloadException(
-              Kind.FINAL,
-              "the download broke off after %s (%s)".formatted(size(reached), e.getMessage()),
-              e);
+        Duration pause = retries.pauseAfter(e, part.bytes());
+        if (!pause.isZero()) {
+          progress.waiting(part.bytes(), pause, e);
+          pause(pause);
         }
       }
-      CountDownLatch due = new CountDownLatch(1);
-      CompletableFuture.delayedExecutor(
-              firstPause.toMillis() << retries, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(due::countDown);
-      due.await();
     }
   }
 
-  /** Returns false after a break beyond the position that was reached before. */
-  private boolean advance(Download download, PartFile part, long reached)
-      throws IOException, InterruptedException {
-    try (var response = requests.get(download.from(), part.bytes(), stallTimeout)) {
-      part.receive(response, stallTimeout);
-      return true;
-    } catch (DownloadException e) {
-      if (e.kind() == Kind.TEMPORARY && part.bytes() > reached) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
-  private static String size(long bytes) {
-    return bytes < 1_000_000 ? bytes + " bytes" : bytes / 1_000_000 + " MB";
+  private static void pause(Duration time) throws InterruptedException {
+    CountDownLatch due = new CountDownLatch(1);
+    CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+        .execute(due::countDown);
+    due.await();
   }
 
   private static InterruptedException interrupted(Exception cause) {

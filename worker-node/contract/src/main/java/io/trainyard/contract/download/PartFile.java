@@ -32,13 +32,16 @@ final class PartFile {
   }
 
   /** Writes a body to its end. */
-  void receive(RangeRequests.Response response, Duration stallTimeout)
-      throws IOException, InterruptedException {
+  void receive(Response response, Duration stallTimeout) throws IOException, InterruptedException {
     long start = response.start();
     if (start < 0 || start > bytes()) {
-      throw new DownloadException(Kind.FINAL, "it sends another part of the file than requested");
+      throw discard("it sends another part of the file than requested");
     }
     labelledAsWebPage = response.isWebPage();
+    if (labelledAsWebPage && response.fileBytes() < download.minBytes()) {
+      // Before it can replace the bytes that have arrived.
+      throw webPage();
+    }
     requireAtMost(response.fileBytes());
     try (FileChannel file =
         FileChannel.open(download.part(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -65,18 +68,23 @@ final class PartFile {
 
   private void requireAtMost(long bytes) throws IOException {
     if (bytes > download.maxBytes()) {
-      throw wrong("it sends more than " + download.maxBytes() + " bytes");
+      throw discard("it sends more than " + download.maxBytes() + " bytes");
     }
   }
 
-  /** The failure for bytes that are not the file. */
-  DownloadException wrong(String otherwise) throws IOException {
-    return isWebPage() ? webPage() : new DownloadException(Kind.FINAL, otherwise);
+  /** Deletes bytes that are not the file, and returns the failure for them. */
+  DownloadException discard(String otherwise) throws IOException {
+    DownloadException failure =
+        isWebPage() ? webPage() : new DownloadException(Kind.FINAL, otherwise);
+    Files.deleteIfExists(download.part());
+    return failure;
   }
 
   static DownloadException webPage() {
-    return new DownloadException(
-        Kind.FINAL, "it sends a web page in place of the file, perhaps the login of this network");
+    return DownloadException.unreachable(
+        Kind.FINAL,
+        "it sends a web page in place of the file, perhaps the login of this network",
+        null);
   }
 
   private boolean isWebPage() throws IOException {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of all its files
  * @param doneBytes how many of them the current state has dealt with
  * @param error why the weights could not be fetched; null unless the state is FAILED
+ * @param retry set while the download waits for its next try
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EncoderView(
@@ -22,7 +23,8 @@ public record EncoderView(
     long bytes,
     State state,
     long doneBytes,
-    @Nullable String error) {
+    @Nullable String error,
+    @Nullable DownloadRetry retry) {
   /** Where the weights are. */
   public enum State {
     MISSING,
@@ -42,6 +44,22 @@ public record EncoderView(
 
   public EncoderView {
     files = List.copyOf(files);
+  }
+
+  public EncoderView(
+      String name,
+      Encoder.Input input,
+      String licence,
+      List<WeightsFile> files,
+      long bytes,
+      State state,
+      long doneBytes,
+      @Nullable String error) {
+    this(name, input, licence, files, bytes, state, doneBytes, error, null);
+  }
+
+  public EncoderView withRetry(@Nullable DownloadRetry next) {
+    return new EncoderView(name, input, licence, files, bytes, state, doneBytes, error, next);
   }
 
   public static EncoderView of(

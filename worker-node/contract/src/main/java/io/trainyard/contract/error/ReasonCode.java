@@ -32,6 +32,11 @@ public enum ReasonCode {
   WEIGHTS_LOOKUP,
   /** The master fetches them (encoder, megabytes so far, all megabytes). */
   WEIGHTS_DOWNLOADING,
+  /**
+   * The download pauses (encoder, megabytes so far, all megabytes, 1 if the hub is busy or 0 if it
+   * does not answer, seconds until the next try).
+   */
+  WEIGHTS_RETRYING,
   /** The master writes them to Cassandra (encoder, megabytes so far, all megabytes). */
   WEIGHTS_STORING,
   /** (worker). */
@@ -140,7 +145,8 @@ public enum ReasonCode {
   /** No encoder suits the items (model type). */
   CHOSE_FOR_OTHER_ITEMS,
   /**
-   * The network learns from scratch, because weights cannot be had (model type, why in English).
+   * The network learns from scratch, because weights cannot be had (model type, why in English,
+   * encoder).
    */
   CHOSE_WITHOUT_WEIGHTS,
   /** How long it takes to encode a dataset for the first time (items, seconds). */

@@ -14,6 +14,6 @@ public interface ClusterMeans {
   /** Whether the cluster has the weights. */
   boolean isStored(Encoder encoder);
 
-  /** Why it cannot get them, as a sentence; empty if it has them or can probably fetch them. */
+  /** Why it clearly has no way to get them, as a sentence; empty if it has them or may get them. */
   Optional<String> whyUnavailable(Encoder encoder);
 }

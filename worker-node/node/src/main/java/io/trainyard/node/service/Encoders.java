@@ -27,8 +27,8 @@ public interface Encoders {
   EncoderView cancel(Encoder encoder);
 
   /**
-   * Why the weights cannot be had, as a sentence; empty if they are stored or can probably be
-   * fetched. Takes a few seconds at most, and starts no fetch.
+   * Why the master clearly has no way to the weights, as a sentence; empty also if the hub is only
+   * slow or busy. Takes a few seconds at most, and starts no fetch.
    */
   Optional<String> whyUnavailable(Encoder encoder);
 

@@ -3,9 +3,12 @@ package io.trainyard.node.weights;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.DownloadException;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.download.Patience;
 import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.node.weights.WeightsUnavailableException.Obstacle;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /** huggingface.co, or the mirror that HF_ENDPOINT names. Blocking; thread-safe. */
@@ -14,13 +17,27 @@ public final class Hub {
       "check the network and HTTPS_PROXY, or take the files from a folder with `trainyard encoder"
           + " fetch --from`";
 
+  private static final String BUSY_ADVICE =
+      "try again later; with an access token in HF_TOKEN, the hub allows more downloads";
+
+  private static final String SLOW_ADVICE = "try again; the download resumes where it stopped";
+
+  /** These outlast a short loss of the Wi-Fi, and three of the hub's periods for rate limits. */
+  private static final Patience PATIENCE =
+      new Patience(Duration.ofSeconds(30), Duration.ofMinutes(15));
+
+  /** Half of the time in which the master answers a submission. */
+  private static final Duration PROBE_LIMIT = Duration.ofSeconds(4);
+
   private final String endpoint;
+  private final String token;
   private final Downloader downloader;
 
   public Hub(Map<String, String> environment, Downloader downloader) {
     String named = environment.getOrDefault("HF_ENDPOINT", "").strip().replaceFirst("/+$", "");
     this.endpoint = named.isEmpty() ? WeightsFile.USUAL_HUB : named;
-    this.downloader = downloader;
+    this.token = environment.getOrDefault("HF_TOKEN", "");
+    this.downloader = downloader.withPatience(PATIENCE);
   }
 
   void download(WeightsFile file, Path target, Download.Progress progress)
@@ -29,13 +46,20 @@ public final class Hub {
     request(
         file,
         address ->
-            downloader.fetch(
-                new Download(address, target, file.bytes(), file.bytes(), check), progress));
+            downloader
+                .withToken(address, token)
+                .fetch(new Download(address, target, file.bytes(), file.bytes(), check), progress));
   }
 
   /** Throws, within a few seconds, unless the hub begins to send the file. */
   void probe(WeightsFile file) throws WeightsUnavailableException, InterruptedException {
-    request(file, downloader::probe);
+    long deadline = System.nanoTime() + PROBE_LIMIT.toNanos();
+    request(
+        file,
+        address ->
+            downloader
+                .withToken(address, token)
+                .probe(address, Duration.ofNanos(deadline - System.nanoTime())));
   }
 
   @FunctionalInterface
@@ -57,11 +81,24 @@ public final class Hub {
         request.send(address(file, "main"));
       }
     } catch (DownloadException e) {
-      throw e.kind() == DownloadException.Kind.DISK
-          ? new WeightsUnavailableException(e.getMessage(), WeightsFinder.DISK_ADVICE, e)
-          : new WeightsUnavailableException(
-              "the master tried " + pinned.getHost() + ", but " + e.getMessage(), ADVICE, e);
+      throw unavailable(pinned, e);
     }
+  }
+
+  private static WeightsUnavailableException unavailable(URI address, DownloadException e) {
+    if (e.kind() == DownloadException.Kind.DISK) {
+      return new WeightsUnavailableException(e.getMessage(), WeightsFinder.DISK_ADVICE, e);
+    }
+    String why = "the master tried " + address.getHost() + ", but " + e.getMessage();
+    return switch (e.server()) {
+      case UNREACHABLE -> new WeightsUnavailableException(Obstacle.NO_WAY, why, ADVICE, e);
+      case SILENT -> new WeightsUnavailableException(Obstacle.NO_ANSWER, why, ADVICE, e);
+      case BUSY -> new WeightsUnavailableException(why, BUSY_ADVICE, e);
+      case ANSWERED ->
+          e.kind() == DownloadException.Kind.TEMPORARY
+              ? new WeightsUnavailableException(why, SLOW_ADVICE, e)
+              : new WeightsUnavailableException(Obstacle.NO_WAY, why, ADVICE, e);
+    };
   }
 
   private URI address(WeightsFile file, String revision) throws WeightsUnavailableException {
@@ -69,6 +106,7 @@ public final class Hub {
       return Downloader.address(file.address(endpoint, revision));
     } catch (DownloadException e) {
       throw new WeightsUnavailableException(
+          Obstacle.NO_WAY,
           "HF_ENDPOINT is not an address such as " + WeightsFile.USUAL_HUB,
           "correct it and restart the cluster",
           e);

@@ -1,11 +1,14 @@
 package io.trainyard.node.weights;
 
 import io.trainyard.contract.download.Download;
+import io.trainyard.contract.download.DownloadException;
+import io.trainyard.contract.encoder.DownloadRetry;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.node.weights.WeightsUnavailableException.Obstacle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,8 +31,17 @@ final class WeightsFetch {
     /** It looks whether the files are stored. */
     record Checking() implements Status {}
 
-    /** The state is DOWNLOADING or STORING. */
-    record Working(EncoderView.State state, long doneBytes) implements Status {}
+    /**
+     * The state is DOWNLOADING or STORING.
+     *
+     * @param retry set between two tries of a download
+     */
+    record Working(EncoderView.State state, long doneBytes, @Nullable DownloadRetry retry)
+        implements Status {
+      Working(EncoderView.State state, long doneBytes) {
+        this(state, doneBytes, null);
+      }
+    }
 
     record Stored() implements Status {}
 
@@ -37,6 +50,8 @@ final class WeightsFetch {
 
   /** What has ended a fetch without the weights. */
   enum Cause {
+    /** The master clearly cannot get the files from the hub, so other runs do without them. */
+    NO_WAY,
     UNAVAILABLE,
     CANCELLED,
     /** Cassandra did not answer, or the master stops. Runs go on waiting. */
@@ -58,8 +73,24 @@ final class WeightsFetch {
     this.nanoTime = nanoTime;
   }
 
+  /** The status, with the seconds that are left of a pause. */
   synchronized Status status() {
+    if (status instanceof Status.Working working && working.retry() != null) {
+      long left =
+          working.retry().seconds()
+              - Duration.ofNanos(nanoTime.getAsLong() - changedAt).toSeconds();
+      return new Status.Working(
+          working.state(),
+          working.doneBytes(),
+          left > 0 ? new DownloadRetry(working.retry().hubBusy(), left) : null);
+    }
     return status;
+  }
+
+  synchronized Optional<Status.Failed> failureWithin(Duration time) {
+    return status instanceof Status.Failed failed && !endedBefore(time)
+        ? Optional.of(failed)
+        : Optional.empty();
   }
 
   synchronized boolean hasEnded() {
@@ -106,7 +137,7 @@ final class WeightsFetch {
     try {
       fetch(files);
     } catch (WeightsUnavailableException e) {
-      fail(e.sentence(encoder), Cause.UNAVAILABLE);
+      fail(e.sentence(encoder), e.obstacle() == Obstacle.NO_WAY ? Cause.NO_WAY : Cause.UNAVAILABLE);
     } catch (InterruptedException e) {
       fail("The master is stopping.", Cause.OUTAGE);
       Thread.currentThread().interrupt();
@@ -138,15 +169,32 @@ final class WeightsFetch {
       for (WeightsFile file : missing) {
         long before = storedBefore + bytesOf(found.keySet());
         report(EncoderView.State.DOWNLOADING, before);
-        Download.Progress progress =
-            (bytes, of) ->
-                update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes));
-        found.put(file, finder.find(file, progress));
+        found.put(file, finder.find(file, progressAfter(before)));
       }
       storeAll(found, storedBefore);
       LOG.atInfo().log("The weights of {} are stored", encoder.key());
     }
     update(new Status.Stored());
+  }
+
+  private Download.Progress progressAfter(long before) {
+    return new Download.Progress() {
+      @Override
+      public void received(long bytes, long of) {
+        update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes));
+      }
+
+      @Override
+      public void waiting(long bytes, Duration pause, DownloadException why) {
+        DownloadRetry retry =
+            new DownloadRetry(
+                why.server() == DownloadException.Server.BUSY, pause.plusMillis(999).toSeconds());
+        LOG.atInfo()
+            .addKeyValue("seconds", retry.seconds())
+            .log("The download of {} pauses: {}", encoder.key(), why.getMessage());
+        update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes, retry));
+      }
+    };
   }
 
   private void storeAll(Map<WeightsFile, Path> files, long storedBefore)

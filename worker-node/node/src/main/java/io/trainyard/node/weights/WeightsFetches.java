@@ -1,5 +1,6 @@
 package io.trainyard.node.weights;
 
+import io.trainyard.contract.encoder.DownloadRetry;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
@@ -115,6 +116,18 @@ final class WeightsFetches implements WeightsReadiness {
     boolean storing = working.state() == EncoderView.State.STORING;
     long done = working.doneBytes() / MEGA;
     long all = encoder.bytes() / MEGA;
+    DownloadRetry retry = working.retry();
+    if (retry != null) {
+      return new StateExplanation(
+          "%s (%d of %d MB; %s)".formatted(waits, done, all, retry.words()),
+          CodedReason.of(
+              ReasonCode.WEIGHTS_RETRYING,
+              encoder.key(),
+              done,
+              all,
+              retry.hubBusy() ? 1 : 0,
+              retry.seconds()));
+    }
     return new StateExplanation(
         "%s (%s %d of %d MB)".formatted(waits, storing ? "storing" : "downloading", done, all),
         CodedReason.of(

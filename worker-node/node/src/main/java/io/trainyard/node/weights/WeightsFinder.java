@@ -49,9 +49,8 @@ public record WeightsFinder(
     }
   }
 
-  /** Throws, within a few seconds, if {@link #find} is bound to fail for one of the files. */
+  /** Throws, within a few seconds, unless the files are here or the hub begins to send one. */
   void probe(List<WeightsFile> files) throws WeightsUnavailableException, InterruptedException {
-    requireRoom(files);
     for (WeightsFile file : files) {
       if (!seemsLocal(file)) {
         try {
@@ -92,8 +91,17 @@ public record WeightsFinder(
     }
   }
 
+  /** Whether a download of one of the files has begun on this computer. */
+  boolean hasPart(List<WeightsFile> files) {
+    return files.stream().anyMatch(file -> partOf(file).toFile().length() > 0);
+  }
+
+  private Path partOf(WeightsFile file) {
+    return Download.partOf(cache.resolve(file.sha256()));
+  }
+
   void deletePart(WeightsFile file) throws IOException {
-    Files.deleteIfExists(Download.partOf(cache.resolve(file.sha256())));
+    Files.deleteIfExists(partOf(file));
   }
 
   private WeightsUnavailableException withFolder(

@@ -14,11 +14,8 @@ import io.trainyard.node.weights.WeightsFetch.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -26,17 +23,11 @@ import java.util.stream.Stream;
 
 /** The master's side of the weights: only it fetches them. Blocking; thread-safe. */
 public final class WeightsService implements Encoders {
-  /** How long a probe or a failed fetch answers for the hub, so that users need not wait again. */
-  private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(20);
-
   private final Function<Encoder, List<WeightsFile>> files;
   private final WeightsFinder finder;
   private final WeightsStore store;
-  private final LongSupplier nanoTime;
   private final WeightsFetches fetches;
-  private final Map<Encoder, Probe> probes = new ConcurrentHashMap<>();
-
-  private record Probe(Optional<String> whyUnavailable, long at) {}
+  private final HubProbes probes;
 
   /**
    * @param files the files of each encoder
@@ -51,7 +42,7 @@ public final class WeightsService implements Encoders {
     this.files = files;
     this.finder = finder;
     this.store = store;
-    this.nanoTime = nanoTime;
+    this.probes = new HubProbes(finder, nanoTime);
     this.fetches =
         new WeightsFetches(
             files, encoder -> new WeightsFetch(encoder, finder, store, nanoTime), background);
@@ -70,7 +61,8 @@ public final class WeightsService implements Encoders {
   public EncoderView find(Encoder encoder) {
     Status status = fetches.latest(encoder).map(WeightsFetch::status).orElse(null);
     if (status instanceof Status.Working working) {
-      return EncoderView.of(encoder, working.state(), working.doneBytes(), null);
+      return EncoderView.of(encoder, working.state(), working.doneBytes(), null)
+          .withRetry(working.retry());
     }
     if (missingFiles(encoder).isEmpty()) {
       return EncoderView.of(encoder, State.STORED, encoder.bytes(), null);
@@ -104,41 +96,7 @@ public final class WeightsService implements Encoders {
     if (state == State.STORED || state.isFetching()) {
       return Optional.empty();
     }
-    return recentFailure(encoder).or(() -> recentProbe(encoder).whyUnavailable());
-  }
-
-  /** A probe would not notice a wrong checksum. */
-  private Optional<String> recentFailure(Encoder encoder) {
-    return fetches
-        .latest(encoder)
-        .filter(fetch -> !fetch.endedBefore(ANSWER_LIFETIME))
-        .map(
-            fetch ->
-                fetch.status() instanceof Status.Failed failed
-                        && failed.cause() == Cause.UNAVAILABLE
-                    ? failed.sentence()
-                    : null);
-  }
-
-  private Probe recentProbe(Encoder encoder) {
-    Probe last = probes.get(encoder);
-    if (last == null || nanoTime.getAsLong() - last.at() > ANSWER_LIFETIME.toNanos()) {
-      last = new Probe(probe(encoder), nanoTime.getAsLong());
-      probes.put(encoder, last);
-    }
-    return last;
-  }
-
-  private Optional<String> probe(Encoder encoder) {
-    try {
-      finder.probe(missingFiles(encoder));
-      return Optional.empty();
-    } catch (WeightsUnavailableException e) {
-      return Optional.of(e.sentence(encoder));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TrainyardException(ErrorCode.NOT_READY, "The master is stopping.", e);
-    }
+    return probes.whyNoWay(encoder, missingFiles(encoder), fetches.latest(encoder));
   }
 
   @Override
@@ -182,11 +140,22 @@ public final class WeightsService implements Encoders {
       for (Encoder encoder : Encoder.values()) {
         if (files.apply(encoder).contains(file) && !store.has(file)) {
           throw new TrainyardException(
-              ErrorCode.NOT_READY, whyUnavailable(encoder).orElseGet(() -> startFetch(encoder)));
+              ErrorCode.NOT_READY,
+              recentFailure(encoder)
+                  .or(() -> whyUnavailable(encoder))
+                  .orElseGet(() -> startFetch(encoder)));
         }
       }
       return local.path(file);
     };
+  }
+
+  private Optional<String> recentFailure(Encoder encoder) {
+    return fetches
+        .latest(encoder)
+        .flatMap(fetch -> fetch.failureWithin(HubProbes.ANSWER_LIFETIME))
+        .filter(failed -> failed.cause() == Cause.UNAVAILABLE)
+        .map(Status.Failed::sentence);
   }
 
   private String startFetch(Encoder encoder) {

@@ -7,19 +7,41 @@ import org.jspecify.annotations.Nullable;
 final class WeightsUnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  /** What stands in the way. */
+  enum Obstacle {
+    /** This computer clearly cannot get the files from the hub. */
+    NO_WAY,
+    /** The hub is slow, or a firewall drops the request. */
+    NO_ANSWER,
+    /** The hub is busy, or this computer has a trouble of its own. */
+    OTHER
+  }
+
   private final String advice;
+  private final Obstacle obstacle;
 
   /**
    * @param advice what the user can do, as the end of a sentence
    */
   WeightsUnavailableException(String why, String advice, @Nullable Throwable cause) {
+    this(Obstacle.OTHER, why, advice, cause);
+  }
+
+  WeightsUnavailableException(
+      Obstacle obstacle, String why, String advice, @Nullable Throwable cause) {
     super(why, cause);
+    this.obstacle = obstacle;
     this.advice = advice;
+  }
+
+  Obstacle obstacle() {
+    return obstacle;
   }
 
   /** The same failure, with what had failed before it. */
   WeightsUnavailableException after(String earlier) {
-    return new WeightsUnavailableException(earlier + ", and " + getMessage(), advice, this);
+    return new WeightsUnavailableException(
+        obstacle, earlier + ", and " + getMessage(), advice, this);
   }
 
   String sentence(Encoder encoder) {

@@ -167,7 +167,7 @@ class MnistMirrorTest {
   }
 
   @Test
-  void reportsWhyAllMirrorsFailedAndDeletesPartialFiles() throws IOException {
+  void reportsWhyAllMirrorsFailedAndKeepsOnlyThePartThatCanResume() throws IOException {
     server.createContext(
         "/cut/",
         exchange -> {
@@ -182,6 +182,6 @@ class MnistMirrorTest {
     assertThatThrownBy(() -> files("cut").find(new StoreProgressListener() {}))
         .isInstanceOf(TrainyardException.class)
         .hasMessageContaining(mirror("cut").toString());
-    assertThat(cached()).isEmpty();
+    assertThat(cached()).containsExactly("partial-" + MnistFile.TRAIN_IMAGES.packedName());
   }
 }

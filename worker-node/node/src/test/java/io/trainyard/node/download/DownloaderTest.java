@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.DownloadException;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.download.Patience;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,14 +156,131 @@ class DownloaderTest {
   }
 
   @Test
-  void givesUpIfNoNewBytesCome() {
+  void givesUpIfNoNewBytesComeButKeepsItsPart() throws Exception {
     server.answers(
         exchange -> {
           exchange.status(200);
           exchange.write(Arrays.copyOf(FILE, 700));
         });
+    assertThatThrownBy(() -> downloader().fetch(download(), (bytes, of) -> {}))
+        .hasMessage("the download broke off after 700 bytes (the connection ended)");
 
-    assertFails("the download broke off after 700 bytes (the connection ended)");
+    server.answers(exchange -> exchange.send(FILE));
+
+    assertDownloads();
+    assertThat(server.requests).last().asString().contains("Range: bytes=700-");
+  }
+
+  @Test
+  void theLoginPageOfAWiFiThatComesBackCostsNoBytes() throws Exception {
+    server.answers(
+        exchange -> {
+          if (exchange.number() == 2) {
+            exchange.status(200, "Content-Type: text/html");
+            exchange.write("<html>Log in".getBytes(StandardCharsets.UTF_8));
+          } else {
+            exchange.send(FILE, 2000);
+          }
+        });
+
+    assertDownloads();
+
+    assertThat(server.requests.get(2)).contains("Range: bytes=2000-");
+  }
+
+  @Test
+  void aCompletePartNeedsNoRequest() throws Exception {
+    Files.write(Download.partOf(download().target()), FILE);
+
+    assertDownloads();
+
+    assertThat(server.requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {408, 429, 500, 503})
+  void triesAgainIfAlreadyTheFirstAnswerIsBusy(int status) throws Exception {
+    server.answers(
+        exchange -> {
+          if (exchange.number() < 4) {
+            exchange.status(status);
+          } else {
+            exchange.send(FILE);
+          }
+        });
+
+    assertDownloads();
+  }
+
+  @Test
+  void noRequestComesBeforeTheTimeThatTheServerHasNamed() throws Exception {
+    List<Long> times = new CopyOnWriteArrayList<>();
+    server.answers(
+        exchange -> {
+          times.add(System.nanoTime());
+          if (exchange.number() == 1) {
+            exchange.status(429, "Retry-After: 1");
+          } else {
+            exchange.send(FILE);
+          }
+        });
+    Downloader patient =
+        downloader().withPatience(new Patience(Duration.ZERO, Duration.ofMinutes(1)));
+
+    assertThatThrownBy(() -> patient.probe(download().from())).hasMessage("it answered 429");
+    patient.fetch(download(), (bytes, of) -> {});
+
+    assertThat(times).hasSize(2);
+    assertThat(times.get(1) - times.get(0)).isGreaterThanOrEqualTo(1_000_000_000);
+  }
+
+  @Test
+  void sendsATokenOnlyToItsServer() throws Exception {
+    server.answers(
+        exchange ->
+            exchange.status(
+                302,
+                exchange.number() == 1
+                    ? "Location: /moved"
+                    : "Location: http://" + other.hostAndPort() + "/f"));
+    other.answers(exchange -> exchange.send(FILE));
+
+    fetchWithToken(" hf_secret\n");
+
+    assertThat(server.requests)
+        .hasSize(2)
+        .allMatch(one -> one.contains("Authorization: Bearer hf_secret"));
+    assertThat(other.requests).singleElement().asString().doesNotContain("secret");
+  }
+
+  @Test
+  void showsAProxyNoToken() throws Exception {
+    environment.put("http_proxy", other.hostAndPort());
+    other.answers(exchange -> exchange.send(FILE));
+
+    fetchWithToken("hf_secret");
+
+    assertThat(other.requests).singleElement().asString().doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hf_expired", "hf_two\nlines", "hf_“quoted”"})
+  void aBadTokenDoesNotStopTheDownloadOfAPublicFile(String token) throws Exception {
+    server.answers(
+        exchange -> {
+          if (exchange.request().contains("Authorization")) {
+            exchange.status(401);
+          } else {
+            exchange.send(FILE);
+          }
+        });
+
+    fetchWithToken(token);
+  }
+
+  private void fetchWithToken(String token) throws Exception {
+    downloader().withToken(download().from(), token).fetch(download(), (bytes, of) -> {});
+    assertThat(folder.resolve("file")).hasBinaryContent(FILE);
   }
 
   @Test

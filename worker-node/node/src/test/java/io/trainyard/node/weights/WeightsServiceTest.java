@@ -107,6 +107,56 @@ class WeightsServiceTest {
   }
 
   @Test
+  void aBusyHubIsAWayAndTheRunSaysHowLongItWaits() throws InterruptedException {
+    hub.answers(exchange -> exchange.status(429, "RateLimit: \"resolvers\";r=0;t=200"));
+    assertThat(service.whyUnavailable(ENCODER)).isEmpty();
+
+    lookUp("a");
+    Thread download = NamedThreads.daemon("download", background.remove());
+    download.start();
+    await().until(() -> service.find(ENCODER).retry() != null);
+    nanos.addAndGet(Duration.ofSeconds(60).toNanos());
+
+    assertThat(((Answer.Pending) lookUp("a")).reason().sentence())
+        .matches(
+            "waits for the weights of resnet18 .0 of 46 MB; the hub is busy; next try in 1[234]. s.");
+    service.cancel(ENCODER);
+    download.join();
+    assertThat(hub.requests).hasSize(1);
+  }
+
+  @Test
+  void aHubThatStaysBusyFailsTheRunButLeadsToNoWeakerModel() {
+    hub.answers(exchange -> exchange.status(429, "Retry-After: 7200"));
+
+    assertThat(fetched().error()).contains("asks to wait 120 minutes", "HF_TOKEN");
+    assertThat(service.whyUnavailable(ENCODER)).isEmpty();
+  }
+
+  @Test
+  void aSilentHubIsAWayUnlessAFetchHasLatelyFoundNone() {
+    hub.answers(exchange -> exchange.stall());
+    assertThat(service.whyUnavailable(ENCODER)).isEmpty();
+
+    hub.answers(exchange -> exchange.status(403));
+    fetched();
+    hub.answers(exchange -> exchange.stall());
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+
+    assertThat(service.whyUnavailable(ENCODER)).get().asString().contains("403");
+  }
+
+  @Test
+  void aPartShowsThatALostNetworkMayComeBack() throws Exception {
+    Thread download = stalledDownload();
+    download.interrupt();
+    download.join();
+    hub.close();
+
+    assertThat(service.whyUnavailable(ENCODER)).isEmpty();
+  }
+
+  @Test
   void runOutlastsAnOutageOfCassandra() {
     store.down = true;
     lookUp("a");
@@ -204,6 +254,7 @@ class WeightsServiceTest {
 
     assertThat(fetched().error()).contains("are free; make room");
     assertThat(hub.requests).isEmpty();
+    assertThat(service.whyUnavailable(ENCODER)).as("a reason for a weaker model").isEmpty();
   }
 
   @Test
