@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
-import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class EstimateTextsTest {
   private final EstimateTexts english = new EstimateTexts(new Translations(Language.ENGLISH));
@@ -34,14 +31,6 @@ class EstimateTextsTest {
       assertThat(english.expectation(estimate) + " " + english.baseline(estimate))
           .isEqualTo(estimate.sentence());
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void everyFindingHasAGermanText(FindingCode code) {
-    Finding finding = code.with(Remedy.inspect(), 12, 34, 56, 78);
-
-    assertThat(german.finding(finding)).isNotEqualTo(finding.text()).doesNotContain("{");
   }
 
   @Test

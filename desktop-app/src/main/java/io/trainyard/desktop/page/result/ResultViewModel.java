@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
@@ -155,19 +156,24 @@ final class ResultViewModel {
         model -> threshold.set(Objects.requireNonNullElse(model.threshold(), NO_THRESHOLD)));
   }
 
-  /** Continues or clones the run as a finding proposes, and opens the new run. */
+  /** Starts the run that a finding proposes, and opens it. */
   void train(Remedy remedy) {
     request(
         "result.remedy.train",
-        id ->
-            remedy
-                .continueRequest()
-                .map(more -> client().runs().proceed(id, more))
-                .orElseGet(() -> client().runs().vary(id, remedy.cloneRequest().orElseThrow())),
+        id -> start(remedy, id),
         created -> {
           context.connection().updateRun(created);
           context.navigation().openRun(created.runId());
         });
+  }
+
+  private RunView start(Remedy remedy, String runId) {
+    RunsClient runs = client().runs();
+    return remedy
+        .continueRequest()
+        .map(more -> runs.proceed(runId, more))
+        .or(() -> remedy.cloneRequest().map(changes -> runs.vary(runId, changes)))
+        .orElseGet(() -> runs.find(runs.submit(remedy.trainRequest().orElseThrow()).runId()));
   }
 
   private <T> void request(String key, Function<String, T> call, Consumer<T> answer) {

@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -43,13 +44,17 @@ final class VerdictCard extends VBox {
   void show(RunResult result) {
     Estimate estimate = result.withEstimate().estimate();
     boolean nearChance = estimate != null && !estimate.beatsBaseline();
-    (nearChance ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
+    List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
+    (nearChance || !leading.isEmpty() ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
+    getChildren().setAll(leading.stream().map(this::line).toList());
     getChildren()
-        .setAll(
+        .add(
             estimate == null
                 ? LabelFactory.wrapped(texts.get("result.noEstimate"), "medium")
                 : verdict(estimate));
-    result.findings().forEach(finding -> getChildren().add(line(finding)));
+    result.findings().stream()
+        .filter(finding -> !finding.leadsTheVerdict())
+        .forEach(finding -> getChildren().add(line(finding)));
   }
 
   private Node verdict(Estimate estimate) {
@@ -72,7 +77,7 @@ final class VerdictCard extends VBox {
     text.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(text, Priority.ALWAYS);
     HBox line = LabelFactory.line(16, text);
-    line.getStyleClass().add("finding");
+    line.getStyleClass().add(finding.leadsTheVerdict() ? "leading-finding" : "finding");
     Remedy remedy = finding.remedy();
     texts
         .find("result.remedy." + remedy.action())

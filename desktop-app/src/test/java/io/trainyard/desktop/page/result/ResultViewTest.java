@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
@@ -101,6 +102,20 @@ class ResultViewTest {
     press("Train with this change");
 
     assertThat(window.opened()).containsExactly("longer", "changed");
+  }
+
+  @Test
+  void aWeakerModelSaysSoFirstAndItsButtonTrainsWithTheEncoder() throws Exception {
+    master.on("/send_task/auto", new SubmitAnswer("better", "accepted", RunState.QUEUED, "", ""));
+    master.on("/api/v1/runs/better", SampleRuns.run("better", RunState.QUEUED));
+    Remedy remedy = Remedy.trainWithEncoder("d1", "dinov2-small");
+    show(Language.ENGLISH, assessment(GOOD), FindingCode.WEAKER_MODEL.with(remedy, "dinov2-small"));
+
+    assertThat(texts().get(0)).startsWith("This is the weaker model");
+    assertThat(view.lookup(".verdict-card").getStyleClass()).contains("warning");
+    press("Start the proposed run");
+
+    assertThat(window.opened()).containsExactly("better");
   }
 
   @Test

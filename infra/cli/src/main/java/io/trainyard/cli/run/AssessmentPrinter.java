@@ -50,13 +50,18 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   /** Ends with an empty line. */
   public void print() {
+    for (Finding first : findings(true)) {
+      sentence(output.style().caution(Words.safe(first.text())));
+      command(first);
+      output.print("");
+    }
     Estimate estimate = assessment.estimate();
     if (estimate == null) {
       sentence("No item was held out, so nothing tells how good the model is.");
     } else {
       sentence(output.style().bold(estimate.sentence()));
       warnings(estimate).forEach(text -> sentence(output.style().caution(Words.safe(text))));
-      findings();
+      nextSteps();
       output.print("");
       details(estimate);
     }
@@ -65,7 +70,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   /** A run that was stored without an assessment has no findings that would say this. */
   private List<String> warnings(Estimate estimate) {
-    if (!assessment.findings().isEmpty()) {
+    if (!findings(false).isEmpty()) {
       return List.of();
     }
     List<String> warnings = new ArrayList<>();
@@ -83,16 +88,24 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     return warnings;
   }
 
-  private void findings() {
-    List<Finding> findings = assessment.findings();
+  private List<Finding> findings(boolean leading) {
+    return assessment.findings().stream().filter(one -> one.leadsTheVerdict() == leading).toList();
+  }
+
+  private void nextSteps() {
+    List<Finding> findings = findings(false);
     if (!findings.isEmpty()) {
       output.print("");
     }
     for (Finding finding : findings) {
       output.printWrapped("- " + Words.safe(finding.text()), INDENT.length());
-      // Not wrapped, so that it can be pasted.
-      finding.remedy().command(runId).ifPresent(command -> output.print(INDENT + INDENT + command));
+      command(finding);
     }
+  }
+
+  /** Not wrapped, so that it can be pasted. */
+  private void command(Finding finding) {
+    finding.remedy().command(runId).ifPresent(command -> output.print(INDENT + INDENT + command));
   }
 
   private void details(Estimate estimate) {

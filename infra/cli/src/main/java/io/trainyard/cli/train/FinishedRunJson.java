@@ -8,8 +8,10 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts number of attempts
  * @param error the reason why the run did not succeed; omitted if it succeeded
  * @param testErrors takes the place of {@code testAccuracy} if the label is a number
+ * @param findings what holds the model back; omitted if nothing does
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -49,7 +52,8 @@ record FinishedRunJson(
     @Nullable Double imagesPerSecond,
     @Nullable String modelId,
     @Nullable RunError error,
-    @Nullable NumberErrors testErrors) {
+    @Nullable NumberErrors testErrors,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
 
   static FinishedRunJson of(RunView run) {
     RunResult result = run.result();
@@ -67,7 +71,8 @@ record FinishedRunJson(
         result == null ? null : result.imagesPerSecond(),
         result == null ? null : result.modelId(),
         succeeded ? null : errorOf(run),
-        errors == null ? null : errors.withoutPoints());
+        errors == null ? null : errors.withoutPoints(),
+        result == null ? List.of() : result.findings());
   }
 
   private static RunError errorOf(RunView run) {

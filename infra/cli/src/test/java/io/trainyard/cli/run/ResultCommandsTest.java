@@ -16,8 +16,10 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,22 @@ class ResultCommandsTest {
             "On 1,000 held-out items:",
             "CLASS   ITEMS  PRECISION  RECALL",
             "left      120     85.7 %  40.0 %");
+  }
+
+  @Test
+  void aWeakerModelSaysSoBeforeItsEstimate() throws IOException {
+    Remedy remedy = Remedy.trainWithEncoder("d1", "resnet18");
+    cluster.on(
+        ASSESSMENT,
+        Json.read(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow(), Assessment.class)
+            .withFindings(List.of(FindingCode.WEAKER_MODEL.with(remedy, "resnet18"))));
+
+    assertThat(cluster.run("show", "last")).isZero();
+
+    assertThat(cluster.out())
+        .startsWith("This is the weaker model")
+        .containsOnlyOnce("weaker model")
+        .containsSubsequence("trainyard train --dataset d1 --encoder resnet18", "Expect about");
   }
 
   @Test

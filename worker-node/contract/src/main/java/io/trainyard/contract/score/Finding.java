@@ -22,4 +22,9 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
     Objects.requireNonNull(remedy);
     values = List.copyOf(values);
   }
+
+  /** Whether users should read it before the estimate. */
+  public boolean leadsTheVerdict() {
+    return code.equals(FindingCode.WEAKER_MODEL.name());
+  }
 }

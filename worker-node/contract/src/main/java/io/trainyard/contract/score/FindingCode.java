@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a {@link Finding} can say, the most urgent first, with its values in brackets. Percentages
- * are from 0 to 100, and all numbers are rounded for display.
+ * What a {@link Finding} can say, with its values in brackets. Percentages are from 0 to 100, and
+ * all numbers are rounded for display.
  */
 public enum FindingCode {
   /** The model only guesses, after a training with an unusual rate (that rate, a usual one). */
@@ -41,7 +41,13 @@ public enum FindingCode {
    * all).
    */
   MORE_DATA_WOULD_HELP(
-      "More than these {0} items would probably help: going from half of them to all cuts the error of a nearest-neighbour model by {1} %.");
+      "More than these {0} items would probably help: going from half of them to all cuts the error of a nearest-neighbour model by {1} %."),
+  /**
+   * The master had no way to the weights of the encoder that it would have chosen (that encoder).
+   * This one stands before the estimate: see {@link Finding#leadsTheVerdict}.
+   */
+  WEAKER_MODEL(
+      "This is the weaker model: the pretrained encoder {0} could not be downloaded. For the better one, train with that encoder once the master can reach huggingface.co.");
 
   private final String pattern;
 

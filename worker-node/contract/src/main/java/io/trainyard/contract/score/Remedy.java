@@ -28,6 +28,8 @@ public record Remedy(String action, Map<String, Object> request) {
   public static final String INSPECT = "inspect";
   public static final String ADD_DATA = "add-data";
 
+  private static final int ID_PREFIX = 12;
+
   public Remedy {
     Objects.requireNonNull(action);
     request = Collections.unmodifiableMap(new TreeMap<>(request));
@@ -45,6 +47,12 @@ public record Remedy(String action, Map<String, Object> request) {
   /** Takes fields of a {@link TaskRequest} whose options have the same names. */
   public static Remedy trainWith(Map<String, Object> settings) {
     return new Remedy(TRAIN, settings);
+  }
+
+  /** A new run on the dataset with this id, whose beginning is enough and easier to type. */
+  public static Remedy trainWithEncoder(String datasetId, String encoder) {
+    String prefix = datasetId.substring(0, Math.min(ID_PREFIX, datasetId.length()));
+    return trainWith(Map.of("dataset", prefix, "encoder", encoder));
   }
 
   public static Remedy inspect() {
@@ -80,6 +88,10 @@ public record Remedy(String action, Map<String, Object> request) {
 
   public Optional<CloneRequest> cloneRequest() {
     return action.equals(CLONE) ? Optional.of(requestAs(CloneRequest.class)) : Optional.empty();
+  }
+
+  public Optional<TaskRequest> trainRequest() {
+    return action.equals(TRAIN) ? Optional.of(requestAs(TaskRequest.class)) : Optional.empty();
   }
 
   private String options(String format) {

@@ -3,7 +3,6 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -11,6 +10,8 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.PictureAdvice;
 import io.trainyard.engine.model.ModelProvenance;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides what holds a model back. Each rule needs evidence beyond noise, and a good model gets
@@ -32,12 +34,9 @@ final class Findings {
 
   private static final double HIGH_RATE = 0.05;
   private static final int FEWEST_ITERATIONS = 50;
-  private static final int FEWEST_PHOTO_PIXELS = 24;
 
-  /** The accurate encoder would take more than ten minutes. */
-  private static final int MANY_PHOTOS = 2500;
-
-  private static final int ID_PREFIX = 12;
+  /** A worker does not know how many others there are; a local cluster has so many. */
+  private static final int USUAL_WORKERS = 2;
 
   private final FinishedTraining training;
   private final Verdict verdict;
@@ -112,29 +111,24 @@ final class Findings {
     if (!learnedPhotosFromScratch() || errorLeft() < 1.5 * GOOD) {
       return Optional.empty();
     }
+    ModelProvenance model = training.provenance();
+    long items =
+        Stream.of(Split.values()).mapToLong(split -> training.job().split(split).items()).sum();
     String encoder =
-        (training.learnedItems() > MANY_PHOTOS ? Encoder.RESNET18 : Encoder.DINOV2_SMALL).key();
-    String id = training.provenance().datasetId();
+        PictureAdvice.encoderFor(new ItemShape(model.itemShape()), items, USUAL_WORKERS).key();
     // A clone would keep the settings of this network, which do not suit a head.
-    Remedy remedy =
-        Remedy.trainWith(
-            Map.of(
-                "dataset",
-                id.substring(0, Math.min(ID_PREFIX, id.length())),
-                HyperparameterCatalog.ENCODER.key(),
-                encoder));
+    Remedy remedy = Remedy.trainWithEncoder(model.datasetId(), encoder);
     return Optional.of(
         FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(errorLeft()), encoder));
   }
 
   private boolean learnedPhotosFromScratch() {
     ModelProvenance model = training.provenance();
-    ItemShape shape = new ItemShape(model.itemShape());
     return learnedPixels()
         && model.preparation() instanceof PicturePreparation pictures
-        && pictures.fit() != PicturePreparation.Fit.DRAWING
-        && shape.pictureChannels() == 3
-        && Math.max(shape.length(0), shape.length(1)) >= FEWEST_PHOTO_PIXELS;
+        && PictureAdvice.of(
+                new ItemShape(model.itemShape()), pictures.fit(), training.job().training().items())
+            == PictureAdvice.PRETRAINED;
   }
 
   private boolean learnedPixels() {

@@ -49,6 +49,12 @@ public sealed interface Embedding permits PictureEmbedding, RecordingEmbedding, 
   /** Roughly how many billion operations one item takes. */
   double gigaflopsPerItem();
 
+  /** Roughly how long some workers need for some items. */
+  default double seconds(long items, int workers) {
+    double gigaflopsOfAWorker = 50;
+    return items * gigaflopsPerItem() / (gigaflopsOfAWorker * Math.max(1, workers));
+  }
+
   /** Loads the encoder. Blocking. */
   Embedder open(WeightsSource weights) throws IOException;
 }

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
@@ -55,8 +56,17 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
     return new AssessedTraining(training, assessment, (double) (cpuTime() - before) / trained);
   }
 
-  /** Stores items as one chunk. */
+  /** Stores items in chunks of at most 5 MB. */
   static SplitData split(List<ItemScan.Item> items, ModelProvenance model) {
+    int most = 5_000_000 / (Short.BYTES + Float.BYTES * new ItemShape(model.itemShape()).size());
+    return new InMemorySplitData(
+        IntStream.iterate(0, from -> from == 0 || from < items.size(), from -> from + most)
+            .mapToObj(
+                from -> chunk(items.subList(from, Math.min(items.size(), from + most)), model))
+            .toList());
+  }
+
+  private static Chunk chunk(List<ItemScan.Item> items, ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
     ByteBuffer raw = ByteBuffer.allocate(items.size() * (Short.BYTES + Float.BYTES * shape.size()));
     for (ItemScan.Item item : items) {
@@ -66,7 +76,7 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
     ChunkCodec codec =
         new ChunkCodec(
             shape, NumberFormat.FLOAT, NumberLabel.limit(model.classes(), model.preparation()));
-    return new InMemorySplitData(List.of(codec.unpack(raw.array())));
+    return codec.unpack(raw.array());
   }
 
   Estimate estimate() {

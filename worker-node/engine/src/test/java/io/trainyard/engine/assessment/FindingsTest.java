@@ -1,9 +1,12 @@
 package io.trainyard.engine.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
@@ -11,6 +14,7 @@ import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +56,12 @@ class FindingsTest {
                 .remedy()
                 .cloneRequest())
         .hasValueSatisfying(clone -> assertThat(clone.learningRate()).isEqualTo(0.001));
+    assertThat(noise.assess().findings().stream().map(Finding::text).limit(2))
+        .satisfiesExactly(
+            rate ->
+                assertThat(rate).contains("rate of 0.2 may be too high. Start again with 0.001."),
+            guessing ->
+                assertThat(guessing).startsWith("On " + estimate(noise).items() + " items"));
     assertThat(codes(SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)).learning(5, 0.05)))
         .isEmpty();
   }
@@ -61,8 +71,13 @@ class FindingsTest {
   void aTrainingThatEndsWhileItImprovesHasTooFewEpochs(int epochs, double rate) throws IOException {
     SampleTraining training = SampleTraining.table(6, 4, SampleTraining.clusters(4, 2.5f));
 
-    assertThat(find(training.learning(epochs, rate), FindingCode.TOO_FEW_EPOCHS).remedy())
-        .isEqualTo(Remedy.moreEpochs(Math.max(10, epochs)));
+    Finding finding = find(training.learning(epochs, rate), FindingCode.TOO_FEW_EPOCHS);
+
+    assertThat(finding.remedy()).isEqualTo(Remedy.moreEpochs(Math.max(10, epochs)));
+    assertThat(finding.text())
+        .containsPattern(
+            "the last %s of %d cut its validation loss by [1-9]\\d? %%"
+                .formatted(epochs == 20 ? "5 epochs" : "epoch", epochs));
     assertThat(codes(training.learning(20, 0.01))).doesNotContain("TOO_FEW_EPOCHS");
   }
 
@@ -96,7 +111,9 @@ class FindingsTest {
     Finding finding = find(training, FindingCode.OVERFITTING);
 
     assertThat(finding.text())
-        .containsPattern("gets (9.|100) % of them right, but only 7. % of others");
+        .containsPattern(
+            "gets (9.|100) %% of them right, but only %d %% of others"
+                .formatted(Math.round(100 * estimate(training).value())));
     assertThat(codes(training.with(finding.remedy().request()))).doesNotContain("OVERFITTING");
   }
 
@@ -105,7 +122,12 @@ class FindingsTest {
     SampleTraining training =
         SampleTraining.table(20, 1, (x, random) -> price(70 * x[0] + 70 * random.nextGaussian()));
 
-    assertThat(codes(training.sizes(150, 400).learning(100, 0.01))).contains("OVERFITTING_NUMBERS");
+    Finding finding =
+        find(training.sizes(150, 400).learning(100, 0.01), FindingCode.OVERFITTING_NUMBERS);
+
+    long error = Math.round(estimate(training).value());
+    assertThat(finding.text()).contains("but by " + error + " on others");
+    assertThat((Double) finding.values().get(0)).isLessThan(error / 2.0);
   }
 
   @Test
@@ -126,7 +148,11 @@ class FindingsTest {
     Assessment after = training.with(before.findings().get(0).remedy().request()).assess();
 
     assertThat(before.findings()).extracting(Finding::code).containsExactly("RARE_CLASS_MISSED");
-    assertThat(before.findings().get(0).values()).startsWith("class 1");
+    ClassFigures rare = before.classes().get(1);
+    assertThat(before.findings().get(0).text())
+        .contains(
+            "only %d of the %d items of the rare class \"class 1\""
+                .formatted(rare.correct(), rare.items()));
     assertThat(after.findings()).isEmpty();
     assertThat(after.classes().get(1).recall()).isGreaterThan(0.6);
   }
@@ -150,7 +176,17 @@ class FindingsTest {
               return label;
             });
 
-    assertThat(find(alike, FindingCode.CLASSES_CONFUSED).values()).startsWith("class 2", "class 3");
+    Finding finding = find(alike, FindingCode.CLASSES_CONFUSED);
+
+    List<Long> wrong =
+        alike.assess().classes().stream().map(one -> one.items() - one.correct()).toList();
+    long all = wrong.stream().mapToLong(Long::longValue).sum();
+    int between = (Integer) finding.values().get(2);
+    assertThat((long) between).isCloseTo(wrong.get(2) + wrong.get(3), within(2L));
+    assertThat(finding.text())
+        .startsWith(
+            "\"class 2\" and \"class 3\" are taken for each other in %d of the %d mistakes"
+                .formatted(between, all));
     assertThat(codes(SampleTraining.table(5, 4, SampleTraining.clusters(4, 1.5f))))
         .doesNotContain("CLASSES_CONFUSED");
   }
@@ -162,8 +198,10 @@ class FindingsTest {
     SampleTraining intricate =
         SampleTraining.table(2, 2, squares).with(Map.of("units", List.of(64, 64), "keep", "best"));
 
-    assertThat(codes(intricate.sizes(200, 400).learning(150, 0.01)))
-        .contains("MORE_DATA_WOULD_HELP");
+    assertThat(
+            find(intricate.sizes(200, 400).learning(150, 0.01), FindingCode.MORE_DATA_WOULD_HELP)
+                .text())
+        .containsPattern("^More than these 200 items .* by [1-4]\\d %");
     assertThat(
             codes(
                 SampleTraining.table(2, 2, SampleTraining.clusters(2, 1))
@@ -174,14 +212,32 @@ class FindingsTest {
 
   @Test
   void aPretrainedEncoderHelpsWithPhotosThatAreLearnedBadly() throws IOException {
-    assertThat(
-            find(pictures(PicturePreparation.Fit.PAD, 3), FindingCode.PRETRAINED_WOULD_HELP)
-                .remedy()
-                .command("run"))
+    SampleTraining photos = pictures(PicturePreparation.Fit.PAD, 3);
+
+    Finding finding = find(photos, FindingCode.PRETRAINED_WOULD_HELP);
+
+    Estimate estimate = estimate(photos);
+    long errorLeft = Math.round(100 * (1 - estimate.value()) / (1 - estimate.baseline()));
+    assertThat(finding.text()).contains("still has " + errorLeft + " % of the error of guessing");
+    assertThat(finding.remedy().command("run"))
         .contains("trainyard train --dataset dddddddddddd --encoder dinov2-small");
     assertThat(codes(pictures(PicturePreparation.Fit.PAD, 100))).isEmpty();
     assertThat(codes(pictures(PicturePreparation.Fit.DRAWING, 3)))
         .doesNotContain("PRETRAINED_WOULD_HELP");
+  }
+
+  @Test
+  void noEncoderIsAdvisedWhereTheMasterChoosesToLearnFromScratch() throws IOException {
+    SampleTraining manyTinyPictures =
+        pictures(PicturePreparation.Fit.PAD, 0).sizes(5000, 60).learning(1, 0.003);
+
+    assertThat(codes(manyTinyPictures))
+        .contains("NO_BETTER_THAN_GUESSING")
+        .doesNotContain("PRETRAINED_WOULD_HELP");
+  }
+
+  private static Estimate estimate(SampleTraining training) throws IOException {
+    return Objects.requireNonNull(training.assess().estimate());
   }
 
   private static SampleTraining pictures(PicturePreparation.Fit fit, float distance) {

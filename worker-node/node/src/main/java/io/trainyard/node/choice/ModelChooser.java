@@ -9,6 +9,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.PictureAdvice;
 import io.trainyard.node.choice.ChoiceSentence.Filled;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,22 +18,8 @@ import java.util.stream.Stream;
 
 /** Chooses the model type, the encoder and the defaults for one dataset, and says why. */
 record ModelChooser(TrainingData data, ClusterMeans cluster) {
-  /** What a worker computes on one core. */
-  private static final double GIGAFLOPS = 50;
-
-  /** If the accurate encoder takes longer, the fast one is chosen. */
-  private static final int PATIENCE_SECONDS = 300;
-
-  /** An encoder recognises nothing in pictures with a shorter side. */
-  private static final int FEWEST_PIXELS = 24;
-
-  private static final int TINY_PIXELS = 48;
-
   /** Below this side, an encoder is clearly less accurate than it could be. */
   private static final int ENOUGH_PIXELS = 128;
-
-  /** With so many tiny or grey pictures, encoding takes long and gains little. */
-  private static final int MANY_PICTURES = 5_000;
 
   Recommendation choose(GivenSettings given) {
     Optional<Encoder> wanted = given.encoder();
@@ -84,28 +71,26 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   }
 
   private Recommendation forPictures() {
-    if (!data.hasPictures()
-        || data.manifest().numberFormat() != NumberFormat.BYTE
-        || data.pictureSide() < FEWEST_PIXELS) {
+    if (!data.hasPictures() || data.manifest().numberFormat() != NumberFormat.BYTE) {
       return fromScratch(ChoiceSentence.CHOSE_FOR_OTHER_ITEMS);
     }
-    if (data.hasDrawings()) {
-      return fromScratch(ChoiceSentence.CHOSE_FOR_DRAWINGS);
-    }
-    boolean plain = data.isGrey() || data.pictureSide() < TINY_PIXELS;
-    return plain && data.view().trainingItems() >= MANY_PICTURES
-        ? fromScratch(ChoiceSentence.CHOSE_FOR_PLAIN_PICTURES)
-        : forPhotos();
+    return switch (data.pictureAdvice()) {
+      case TOO_SMALL -> fromScratch(ChoiceSentence.CHOSE_FOR_OTHER_ITEMS);
+      case DRAWINGS -> fromScratch(ChoiceSentence.CHOSE_FOR_DRAWINGS);
+      case ENOUGH_PLAIN_PICTURES -> fromScratch(ChoiceSentence.CHOSE_FOR_PLAIN_PICTURES);
+      case PRETRAINED -> forPhotos();
+    };
   }
 
   /** Counts busy workers, too, so that the next run gets the same encoder and its embeddings. */
   private Recommendation forPhotos() {
     Encoder accurate = Encoder.DINOV2_SMALL;
     Encoder fast = Encoder.RESNET18;
-    double seconds = encodingSeconds(accurate, cluster.workers());
-    if (seconds <= PATIENCE_SECONDS) {
+    if (PictureAdvice.encoderFor(data.shape(), data.view().items(), cluster.workers())
+        == accurate) {
       return ifObtainable(accurate, ChoiceSentence.CHOSE_PHOTO_ENCODER.with(accurate.key()), fast);
     }
+    double seconds = encodingSeconds(accurate, cluster.workers());
     Filled why =
         ChoiceSentence.CHOSE_FAST_ENCODER.with(fast.key(), accurate.key(), minutes(seconds));
     return ifObtainable(fast, why, accurate);
@@ -120,7 +105,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
     return cluster.isStored(substitute)
         ? withEncoder(
             substitute, ChoiceSentence.CHOSE_STORED_ENCODER.with(substitute.key(), best.key()))
-        : fromScratch(ChoiceSentence.CHOSE_WITHOUT_WEIGHTS, obstacle.get());
+        : fromScratch(ChoiceSentence.CHOSE_WITHOUT_WEIGHTS, obstacle.get(), best.key());
   }
 
   private Recommendation withEncoder(Encoder encoder, Filled why) {
@@ -156,7 +141,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
 
   private double encodingSeconds(Encoder encoder, int workers) {
     Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
-    return data.view().items() * embedding.gigaflopsPerItem() / (GIGAFLOPS * Math.max(1, workers));
+    return embedding.seconds(data.view().items(), workers);
   }
 
   private static int minutes(double seconds) {

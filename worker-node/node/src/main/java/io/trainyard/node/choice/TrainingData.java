@@ -3,7 +3,6 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -15,6 +14,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.PictureAdvice;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.HashMap;
 import java.util.List;
@@ -95,8 +95,9 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return shape().pictureChannels() == 1;
   }
 
-  boolean hasDrawings() {
-    return PicturePreparationFinder.of(manifest).fit() == PicturePreparation.Fit.DRAWING;
+  PictureAdvice pictureAdvice() {
+    return PictureAdvice.of(
+        shape(), PicturePreparationFinder.of(manifest).fit(), view.trainingItems());
   }
 
   /** The longer side of its pictures, in pixels. */

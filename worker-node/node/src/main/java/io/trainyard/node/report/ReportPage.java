@@ -37,6 +37,7 @@ final class ReportPage {
 
   private static Stream<Html> sections(ReportContent content) {
     return Stream.of(
+        Html.of("{}", VerdictSections.caveats(content)),
         VerdictSections.verdict(content),
         VerdictSections.findings(content),
         SetupSection.of(content),

@@ -15,6 +15,18 @@ import java.util.stream.Stream;
 final class VerdictSections {
   private VerdictSections() {}
 
+  /** What users should read before the estimate. */
+  static Stream<Html> caveats(ReportContent content) {
+    return content.assessment().findings().stream()
+        .filter(Finding::leadsTheVerdict)
+        .map(
+            one ->
+                Html.of(
+                    "<div class=\"notice\">{}{}</div>\n",
+                    one.text(),
+                    remedy(one.remedy(), content)));
+  }
+
   static Html verdict(ReportContent content) {
     Estimate estimate = content.assessment().estimate();
     if (estimate == null) {
@@ -59,7 +71,8 @@ final class VerdictSections {
   }
 
   static Html findings(ReportContent content) {
-    List<Finding> findings = content.assessment().findings();
+    List<Finding> findings =
+        content.assessment().findings().stream().filter(one -> !one.leadsTheVerdict()).toList();
     if (findings.isEmpty()) {
       return Html.EMPTY;
     }

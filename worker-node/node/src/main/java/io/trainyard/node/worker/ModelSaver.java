@@ -71,7 +71,8 @@ final class ModelSaver {
     double saveSeconds = (System.nanoTime() - start) / NANOS;
     RunResult result =
         result(model, finished, seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
-    return assessment.map(result::withAssessment).orElse(result);
+    Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
+    return result.withAssessment(WeakerModel.mark(known, attemptSpec));
   }
 
   private static RunResult result(

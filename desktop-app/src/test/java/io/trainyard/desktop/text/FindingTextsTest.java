@@ -1,0 +1,75 @@
+package io.trainyard.desktop.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The window gives each figure of a finding the meaning that it has in the master's sentence, which
+ * {@code FindingsTest} compares with real trainings.
+ */
+class FindingTextsTest {
+  private record Example(List<Object> values, String german) {}
+
+  @ParameterizedTest
+  @EnumSource
+  void theEnglishTextSaysOnlyWhatTheMasterSays(FindingCode code) {
+    Finding finding = finding(code);
+
+    String shown = text(Language.ENGLISH, finding).replaceAll("[“”]", "\"");
+
+    // A button takes the place of some words.
+    assertThat(List.of(shown.split("\\. ", -1)))
+        .allSatisfy(sentence -> assertThat(finding.text()).containsIgnoringCase(sentence));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theGermanTextHasEachFigureInItsPlace(FindingCode code) {
+    assertThat(text(Language.GERMAN, finding(code)))
+        .contains(example(code).german())
+        .doesNotContain("{");
+  }
+
+  private static Example example(FindingCode code) {
+    return switch (code) {
+      case LEARNING_RATE_TOO_HIGH ->
+          of("Lernrate 0,2 ist vielleicht zu hoch. Beginnen Sie neu mit 0,0005.", 0.2, 0.0005);
+      case NO_BETTER_THAN_GUESSING -> of("ob die Labels stimmen", 400);
+      case PRETRAINED_WOULD_HELP ->
+          of(
+              "noch 42 % des Fehlers beim Raten. Der vortrainierte Encoder resnet18",
+              42, "resnet18");
+      case TOO_FEW_EPOCHS ->
+          of("letzten 5 von 20 Epochen sank sein Validierungsverlust um 12 %", 20, 5, 12);
+      case TOO_FEW_ITERATIONS -> of("Seine 3 Epochen hatten nur 39 Iterationen", 3, 39);
+      case RARE_CLASS_MISSED ->
+          of("nur 48 der 120 Elemente der seltenen Klasse „left“", "left", 120, 48);
+      case OVERFITTING -> of("erkennt 99 % davon, aber nur 74 % der anderen", 99, 74);
+      case OVERFITTING_NUMBERS -> of("um 0,42 daneben, bei anderen aber um 1.200.", 0.42, 1200.0);
+      case CLASSES_CONFUSED -> of("„cat“ und „dog“ werden in 9 der 14 Fehler", "cat", "dog", 9, 14);
+      case MORE_DATA_WOULD_HELP ->
+          of(
+              "diese 200 Elemente würden wohl helfen: Mit allen statt der Hälfte sinkt der Fehler eines Nächste-Nachbarn-Modells um 17 %",
+              200, 17);
+      case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
+    };
+  }
+
+  private static Example of(String german, Object... values) {
+    return new Example(List.of(values), german);
+  }
+
+  private static Finding finding(FindingCode code) {
+    return code.with(Remedy.inspect(), example(code).values().toArray());
+  }
+
+  private static String text(Language language, Finding finding) {
+    return new EstimateTexts(new Translations(language)).finding(finding);
+  }
+}

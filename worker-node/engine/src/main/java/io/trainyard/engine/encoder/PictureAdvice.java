@@ -1,0 +1,51 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.item.ItemShape;
+
+/**
+ * How pictures are learned best. The choice of a model before a run and the findings after it both
+ * follow this rule, so that they cannot contradict each other.
+ */
+public enum PictureAdvice {
+  PRETRAINED,
+  /** From scratch, because an encoder recognises nothing in so few pixels. */
+  TOO_SMALL,
+  /** From scratch, because the encoders have learned photos. */
+  DRAWINGS,
+  /** From scratch: with so many tiny or grey pictures, encoding takes long and gains little. */
+  ENOUGH_PLAIN_PICTURES;
+
+  private static final int FEWEST_PIXELS = 24;
+  private static final int TINY_PIXELS = 48;
+  private static final int MANY_PICTURES = 5_000;
+
+  /** If the accurate encoder takes longer, the fast one is better. */
+  private static final int PATIENCE_SECONDS = 300;
+
+  public static PictureAdvice of(
+      ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
+    int side = Math.max(picture.length(0), picture.length(1));
+    if (side < FEWEST_PIXELS) {
+      return TOO_SMALL;
+    }
+    if (fit == PicturePreparation.Fit.DRAWING) {
+      return DRAWINGS;
+    }
+    boolean plain = picture.pictureChannels() == 1 || side < TINY_PIXELS;
+    return plain && trainingItems >= MANY_PICTURES ? ENOUGH_PLAIN_PICTURES : PRETRAINED;
+  }
+
+  /**
+   * The accurate encoder, unless these workers would need too long for it.
+   *
+   * @param items of all splits
+   */
+  public static Encoder encoderFor(ItemShape picture, long items, int workers) {
+    return new PictureEmbedding(Encoder.DINOV2_SMALL, picture).seconds(items, workers)
+            <= PATIENCE_SECONDS
+        ? Encoder.DINOV2_SMALL
+        : Encoder.RESNET18;
+  }
+}
