@@ -49,7 +49,13 @@ public record TextFiles(TablePreparation model) {
 
   private static List<Path> textsIn(Path folder) {
     try {
-      return Multipart.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
+      List<Path> texts = Multipart.filesIn(folder).stream().filter(TextFiles::hasTextName).toList();
+      boolean onlyNotes =
+          texts.stream()
+              .allMatch(
+                  file ->
+                      String.valueOf(file.getFileName()).matches("(?i)(readme|licen[cs]e|_).*"));
+      return onlyNotes && FileToClassify.isFolderOfParts(folder) ? List.of() : texts;
     } catch (UncheckedIOException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "The folder \"" + folder + "\" cannot be read.", e);

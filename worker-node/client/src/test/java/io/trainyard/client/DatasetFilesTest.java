@@ -116,8 +116,10 @@ class DatasetFilesTest {
     Path zip = zip("parts.zip", "y=1/part-0.parquet", "y=2/part-0.parquet", "_SUCCESS");
     Path parts = folder.resolve("parts");
     Files.createFile(Files.createDirectories(parts.resolve("y=1")).resolve("part-0.parquet"));
+    Files.createFile(parts.resolve("README.txt"));
 
     assertThat(DatasetFiles.of("a", zip, null).content()).isInstanceOf(Content.Table.class);
+    assertThat(TextFiles.areAmong(List.of(parts))).isFalse();
     assertThat(FileToClassify.of(List.of(zip, parts)))
         .containsExactly(
             new FileToClassify(zip, FileToClassify.Kind.TABLE),

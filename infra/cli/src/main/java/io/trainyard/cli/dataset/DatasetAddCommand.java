@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     description = {
       "Upload and store a dataset.",
       "A dataset is a table (.csv, .tsv, .xlsx, .ods, .arff, .jsonl or .parquet; .csv and .tsv can be"
-          + " compressed), a"
+          + " compressed), a folder of Parquet files, a"
           + " folder or zip file of pictures, or a set of IDX files. Put the pictures of each class"
           + " in their own folder, name them by class (cat.1.jpg), or add a table such as labels.csv"
           + " with file names and classes or numbers.",

@@ -60,7 +60,7 @@ final class ParquetValues {
       case INT96 -> julian(values.getBinary().toByteBuffer());
       case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> {
         limits.checkCell(file, values.getBinary().length() / MAX_BYTES_OF_CHARACTER);
-        yield bytes(type, values.getBinary().getBytes());
+        yield bytes(type, copy(values.getBinary()));
       }
     };
   }
@@ -78,7 +78,14 @@ final class ParquetValues {
 
   static boolean isText(Binary value, ConversionLimits limits) {
     return value.length() / MAX_BYTES_OF_CHARACTER <= limits.maxCellLength()
-        && utf8(value.getBytes()).filter(text -> text.indexOf('\0') < 0).isPresent();
+        && utf8(copy(value)).filter(text -> text.indexOf('\0') < 0).isPresent();
+  }
+
+  /** The library's own method keeps its copy, which would move a whole dictionary to the heap. */
+  private static byte[] copy(Binary value) {
+    byte[] bytes = new byte[value.length()];
+    value.toByteBuffer().get(bytes);
+    return bytes;
   }
 
   private static Optional<String> utf8(byte[] value) {
