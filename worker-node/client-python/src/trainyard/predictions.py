@@ -31,7 +31,9 @@ def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
     if len(texts) == 1 and all(isinstance(item, str) for item in given):
         return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
     paths = [Path(item).expanduser() for item in given]
-    if len(paths) == 1 and ("series" in inputs or _has_parts(paths[0])):
+    if paths and "series" in inputs:
+        return pd.concat([asker.whole(path) for path in paths], ignore_index=True)
+    if len(paths) == 1 and _has_parts(paths[0]):
         return asker.whole(paths[0])
     if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
         return asker.table(paths[0])

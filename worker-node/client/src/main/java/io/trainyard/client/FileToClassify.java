@@ -61,7 +61,8 @@ public record FileToClassify(Path path, Kind kind) {
             path ->
                 Files.isDirectory(path)
                     ? filesIn(path).stream()
-                        .anyMatch(file -> FileTypeDetection.hasTableName(file.toString()))
+                        .anyMatch(
+                            file -> isZip(file) || FileTypeDetection.hasTableName(file.toString()))
                     : isZip(path));
   }
 

@@ -29,6 +29,7 @@ record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptions> cha
           case SIMILAR_CLASSES -> options -> with(options, "mergeClasses", "true");
           case NUMBERS_AS_CLASSES ->
               options -> ColumnChoice.predicting(options, preview, LabelKind.NUMBER);
+          case FILES_APART -> options -> with(options, "joinFiles", "true");
           case LABEL_GUESSED ->
               options ->
                   ColumnChoice.with(
@@ -39,6 +40,7 @@ record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptions> cha
         note != ImportNote.EQUAL_ITEMS
             && note != ImportNote.IDS_GROUPED
             && note != ImportNote.PERSONS_GROUPED
+            && note != ImportNote.SENSORS_JOINED
             && note != ImportNote.READ_AS_RECORDINGS;
     return Optional.ofNullable(change)
         .map(known -> new WarningRemedy("datasets.remedy." + note.name(), mends, known));

@@ -104,6 +104,13 @@ final class DatasetParsingOptions {
   private @Nullable String stride;
 
   @Option(
+      names = "--join-files",
+      negatable = true,
+      description =
+          "Recordings: whether the files of a folder are the sensors of one recording (default: detected).")
+  private @Nullable Boolean joinFiles;
+
+  @Option(
       names = "--resize",
       paramLabel = "ROWSxCOLUMNS",
       description =
@@ -170,6 +177,7 @@ final class DatasetParsingOptions {
     put(fields, "timeColumn", timeColumn);
     put(fields, "window", window);
     put(fields, "stride", stride);
+    put(fields, "joinFiles", joinFiles == null ? null : joinFiles.toString());
     try {
       return UploadOptions.of(fields);
     } catch (TrainyardException e) {

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
           + " like missing values in training.",
       "For a model of texts, a .txt file is one text, a folder stands for its .txt files, and a .csv"
           + " file with one column has a text in each line.",
-      "Recordings can have any form that `trainyard dataset add` reads. Each window of a log gets an answer.",
+      "Recordings can have any form that `trainyard dataset add` reads. Each window of a log gets an answer."
+          + " The folder or zip file that a sensor app exports is one recording.",
       "If you name a run that is still training, its newest checkpoint is used."
     },
     footerHeading = "%nExamples:%n",

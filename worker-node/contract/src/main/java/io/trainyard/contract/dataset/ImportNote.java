@@ -102,6 +102,17 @@ public enum ImportNote {
   LOOKS_LIKE_RECORDINGS(
       "Each row looks like a recording over time. If it is one, read it as such (--as series)."),
   FILES_NOT_READ("Files beside the recordings were left out: %d, such as %s."),
+  SENSORS_JOINED(
+      "The files %s of each recording were joined by their times (--no-join-files reads each file as a recording)."),
+  SENSORS_RARE(
+      "Sensors or channels that more than a tenth of the recordings lack were left out: %s."),
+  SENSORS_NEEDED(
+      "The model needs the sensors %s. Give the folder or zip file of a recording with all of them."),
+  SENSOR_FILES_UNUSED("Files that give the recordings no channels were left out: %s."),
+  FILES_APART(
+      "Each file was read as a recording of its own. If files such as %s and %s are sensors of one recording, join them (--join-files)."),
+  CLASSES_FROM_RECORDINGS(
+      "The names of the recordings give the classes. For other classes, put the recordings into a folder for each."),
   COLUMNS_NO_CHANNELS("Columns that are no part of the recordings were left out: %s."),
   STEPS_SKIPPED("Rows of %s without a time or with another number of cells were skipped: %d."),
   TIMES_SORTED("Rows were out of order and were sorted by their time."),
@@ -141,6 +152,11 @@ public enum ImportNote {
   FAULT_MANY_STEPS(
       "has more than the limit of %d steps: shorten it, or cut it into windows (--window)"),
   FAULT_CHANNEL("has no values for the channel %s"),
+  FAULT_NO_SENSOR("has no file with the values of a sensor"),
+  FAULT_SENSOR_TIMES(
+      "has times for the sensor %s that do not fit those of the others (--no-join-files reads each file alone)"),
+  FAULT_SENSOR_VALUES(
+      "has more than the limit of %d values: shorten it, or leave sensors out (--column)"),
   FAULT_LABELS("begins a recording with several labels"),
   FAULT_NO_TEXT("is no text file"),
   FAULT_NO_PICTURE("is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture"),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeColumn the column that orders the rows of a recording
  * @param window the rows of a window of a log
  * @param stride the rows from the start of one window to the start of the next
+ * @param joinFiles whether the tables of a folder are the sensors of one recording
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SeriesOptions(
@@ -19,11 +20,22 @@ public record SeriesOptions(
     @Nullable String idColumn,
     @Nullable String timeColumn,
     @Nullable Integer window,
-    @Nullable Integer stride) {
+    @Nullable Integer stride,
+    @Nullable Boolean joinFiles) {
   public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
 
   /** Fewer steps show no course. */
   public static final int MIN_LENGTH = 5;
+
+  /** Leaves it to the master whether tables are joined. */
+  public SeriesOptions(
+      @Nullable ReadAs as,
+      @Nullable String idColumn,
+      @Nullable String timeColumn,
+      @Nullable Integer window,
+      @Nullable Integer stride) {
+    this(as, idColumn, timeColumn, window, stride, null);
+  }
 
   /** What the rows of a table are. */
   public enum ReadAs {
@@ -44,7 +56,8 @@ public record SeriesOptions(
         fields.get("idColumn"),
         fields.get("timeColumn"),
         rows("window", fields, MIN_LENGTH),
-        rows("stride", fields, 1));
+        rows("stride", fields, 1),
+        UploadOptions.truth("joinFiles", fields.get("joinFiles")));
   }
 
   void addTo(Map<String, String> fields) {
@@ -53,6 +66,7 @@ public record SeriesOptions(
     UploadOptions.put(fields, "timeColumn", timeColumn);
     UploadOptions.put(fields, "window", window);
     UploadOptions.put(fields, "stride", stride);
+    UploadOptions.put(fields, "joinFiles", joinFiles);
   }
 
   private static @Nullable Integer rows(String field, Map<String, String> fields, int least) {

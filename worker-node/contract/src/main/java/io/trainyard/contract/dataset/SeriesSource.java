@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param idColumn names the recording of a row; in a log, whose rows are cut into windows together
  * @param windows null unless the form is {@link Form#LOG}
+ * @param sensors the names of the tables that were joined to one recording; null if none were
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SeriesSource(
@@ -15,7 +17,27 @@ public record SeriesSource(
     @Nullable String labelColumn,
     @Nullable String idColumn,
     @Nullable String timeColumn,
-    @Nullable Windows windows) {
+    @Nullable Windows windows,
+    @Nullable List<String> sensors) {
+  public SeriesSource {
+    sensors = sensors == null ? null : List.copyOf(sensors);
+  }
+
+  /** For recordings that were not joined from several tables. */
+  public SeriesSource(
+      Form form,
+      @Nullable String labelColumn,
+      @Nullable String idColumn,
+      @Nullable String timeColumn,
+      @Nullable Windows windows) {
+    this(form, labelColumn, idColumn, timeColumn, windows, null);
+  }
+
+  /** The sensors; empty if none were joined. */
+  public List<String> joinedSensors() {
+    return sensors == null ? List.of() : sensors;
+  }
+
   /** The forms of files. */
   public enum Form {
     /** One row for each recording. */

@@ -96,7 +96,8 @@ public record UploadOptions(
           "idColumn",
           "timeColumn",
           "window",
-          "stride");
+          "stride",
+          "joinFiles");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";
@@ -228,7 +229,7 @@ public record UploadOptions(
     }
   }
 
-  private static @Nullable Boolean truth(String field, @Nullable String text) {
+  static @Nullable Boolean truth(String field, @Nullable String text) {
     if (text == null) {
       return null;
     }

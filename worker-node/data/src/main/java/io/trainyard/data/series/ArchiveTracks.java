@@ -28,6 +28,9 @@ final class ArchiveTracks implements TrackFile {
   @Override
   public void read(TrackSink sink) throws IOException {
     archive.note().ifPresent(sink::note);
+    if (reading.mayJoin()) {
+      archive.doubt().ifPresent(sink::note);
+    }
     archive.forEach(
         reading.folder(),
         (file, place) -> {
@@ -53,15 +56,15 @@ final class ArchiveTracks implements TrackFile {
       if (!reading.oneOfMany() || e.problem().field() != null) {
         throw e;
       }
-      String sentence = e.problem().detail().replaceFirst("\\.$", "");
-      sink.fault(
-          DatasetFault.ofFile(
-              file.name(),
-              sentence.startsWith(file.name())
-                  ? sentence.substring(file.name().length()).strip()
-                  : sentence));
+      sink.fault(fault(file.name(), e));
       return Optional.empty();
     }
+  }
+
+  static DatasetFault fault(String file, TrainyardException refusal) {
+    String sentence = refusal.problem().detail().replaceFirst("\\.$", "");
+    return DatasetFault.ofFile(
+        file, sentence.startsWith(file) ? sentence.substring(file.length()).strip() : sentence);
   }
 
   @Override

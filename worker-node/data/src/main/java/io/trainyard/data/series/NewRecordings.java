@@ -1,5 +1,6 @@
 package io.trainyard.data.series;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SeriesPreparation;
@@ -103,6 +104,10 @@ public final class NewRecordings {
   private void cut(Track track, Receiver receiver) throws IOException {
     int[] channels = track.find(model.channelNames());
     Windows windows = windows(track);
+    List<String> sensors = model.source().joinedSensors();
+    if (sensors.size() > 1 && Arrays.stream(channels).anyMatch(channel -> channel < 0)) {
+      notes.add(ImportNote.SENSORS_NEEDED.sentence(Words.all(sensors, "and")));
+    }
     if (windows == null || Arrays.stream(channels).anyMatch(channel -> channel < 0)) {
       receiver.add(found(Recording.whole(track, channels), false));
       return;

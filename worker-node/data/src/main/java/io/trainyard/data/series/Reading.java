@@ -8,6 +8,7 @@ import io.trainyard.data.staging.ItemStaging.TargetSplit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder for what is unpacked
  * @param model null unless the recordings are to be predicted
  * @param classes those of the training data, if these are other recordings
+ * @param sensors those to join; empty for all, or if the training data had none
  * @param place what its folder tells
  * @param oneOfMany whether the file is one of many in an archive
  */
@@ -27,6 +29,7 @@ record Reading(
     Path folder,
     @Nullable SeriesPreparation model,
     List<String> classes,
+    List<String> sensors,
     SplitAndClass place,
     boolean oneOfMany) {
   private static final Pattern PERSON =
@@ -36,7 +39,33 @@ record Reading(
   static Reading of(
       UploadOptions options, Path folder, @Nullable SeriesPreparation model, List<String> classes) {
     SplitAndClass nothing = new SplitAndClass(TargetSplit.TRAINING, Optional.empty());
-    return new Reading(options, folder, model, classes, nothing, false);
+    List<String> sensors = model == null ? List.of() : model.source().joinedSensors();
+    return new Reading(options, folder, model, classes, sensors, nothing, false);
+  }
+
+  Reading joining(List<String> chosen) {
+    return new Reading(options, folder, model, classes, chosen, place, oneOfMany);
+  }
+
+  /**
+   * For a sensor with these columns. {@link SensorChannels} leaves out the unwanted ones.
+   *
+   * @param clock the column of times of the other sensors, which it shares if it can
+   */
+  Reading forSensor(List<String> columns, @Nullable String clock) {
+    Map<String, String> fields = options.fields();
+    fields.remove("columnUses");
+    if (clock != null && columns.contains(clock)) {
+      fields.putIfAbsent("timeColumn", clock);
+    }
+    return new Reading(UploadOptions.of(fields), folder, model, classes, sensors, place, oneOfMany);
+  }
+
+  /** Whether it is still open if tables are joined. Other recordings follow the training data. */
+  boolean mayJoin() {
+    return model == null
+        && place.split() != TargetSplit.TEST
+        && !Boolean.FALSE.equals(options.series().joinFiles());
   }
 
   /** For the file of a test set. */
@@ -48,7 +77,13 @@ record Reading(
   Reading in(SplitAndClass inner, boolean many) {
     TargetSplit split = place.split() == TargetSplit.TEST ? place.split() : inner.split();
     return new Reading(
-        options, folder, model, classes, new SplitAndClass(split, inner.className()), many);
+        options,
+        folder,
+        model,
+        classes,
+        sensors,
+        new SplitAndClass(split, inner.className()),
+        many);
   }
 
   /** Whether the file must have a column of labels. */

@@ -1,6 +1,9 @@
 package io.trainyard.data.series;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -20,13 +23,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads recordings in any form as a dataset. The files are read twice, first to plan the items and
  * then to stage them. Blocking; not thread-safe.
  */
 public final class SeriesDatasetReader {
+  private static final int NAMED = 10;
+  private static final Map<String, String> APART = Map.of("joinFiles", "false");
+
   private final ItemStaging staging;
   private final Survey.Plan plan;
   private final RecordingStaging recordings;
@@ -52,17 +60,52 @@ public final class SeriesDatasetReader {
       StagingLimits limits,
       HoldOut holdOut)
       throws IOException {
-    try (TrackFile tracks = TrackFile.open(file, Reading.of(options, folder, null, List.of()))) {
-      Survey survey = new Survey(options);
-      tracks.read(survey);
-      Reading tested = Reading.of(options, folder, null, survey.classes()).tested();
-      return stage(
-          tracks,
-          survey.plan(file.name()),
-          test,
-          tested,
-          ItemStaging.open(folder, limits, holdOut));
+    Reading reading = Reading.of(options, folder, null, List.of());
+    try (TrackFile tracks = TrackFile.open(file, reading)) {
+      Survey first = survey(tracks, options);
+      List<String> sensors = first.sensors().common();
+      if (first.foundNoSensor() && options.series().joinFiles() == null) {
+        // Despite their names, the tables have several recordings each.
+        Map<String, String> fields = options.fields();
+        fields.putAll(APART);
+        return read(file, test, UploadOptions.of(fields), folder, limits, holdOut);
+      }
+      TrackFile chosen = tracks instanceof SensorTracks all ? all.only(sensors) : tracks;
+      // The choice of sensors can change the steps and the names of the channels.
+      Survey survey =
+          sensors.size() == 1 || !first.sensors().rare().isEmpty()
+              ? survey(chosen, options)
+              : first;
+      Reading tested =
+          Reading.of(options, folder, null, survey.classes()).joining(sensors).tested();
+      return withSensorWarnings(
+          stage(
+              chosen,
+              survey.plan(file.name()),
+              test,
+              tested,
+              ItemStaging.open(folder, limits, holdOut)),
+          sensors,
+          Stream.concat(first.sensors().rare().stream(), survey.rareChannels().stream()).toList());
     }
+  }
+
+  private static Survey survey(TrackFile tracks, UploadOptions options) throws IOException {
+    Survey survey = new Survey(options);
+    tracks.read(survey);
+    return survey;
+  }
+
+  private static ParsedDataset withSensorWarnings(
+      ParsedDataset dataset, List<String> sensors, List<String> rare) {
+    ParsedDataset warned =
+        rare.isEmpty()
+            ? dataset
+            : dataset.with(
+                DataWarning.of(ImportNote.SENSORS_RARE, Map.of(), Words.some(rare, NAMED)));
+    return sensors.size() < 2
+        ? warned
+        : warned.with(DataWarning.of(ImportNote.SENSORS_JOINED, APART, Words.some(sensors, NAMED)));
   }
 
   /** The second reading. Closes the staging if it fails. */

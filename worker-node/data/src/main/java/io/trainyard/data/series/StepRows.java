@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table with a row for each step, in memory, because its rows may have any order. Not
@@ -152,6 +153,15 @@ final class StepRows {
               Arrays.stream(values).map(timeline::arrange).toArray(float[][]::new),
               new Track.Steps(this, timeline, steps)));
     }
+  }
+
+  /** The name of the column of times; null unless there is a single one. */
+  @Nullable String clock() {
+    return roles.times().size() == 1 ? roles.times().get(0).name() : null;
+  }
+
+  double[] times(Timeline timeline) {
+    return roles.times().isEmpty() ? new double[0] : timeline.times(times);
   }
 
   long line(int row) {

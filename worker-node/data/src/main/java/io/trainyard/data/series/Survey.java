@@ -1,6 +1,7 @@
 package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
@@ -37,6 +38,8 @@ final class Survey implements TrackSink {
   private final Labels labels = new Labels();
   private final Map<List<String>, Integer> channelLists = new LinkedHashMap<>();
   private final Map<String, Long> stepsOfLabel = new HashMap<>();
+  private final CommonNames sensors = new CommonNames();
+  private final CommonNames sensorChannels = new CommonNames();
   private final Lengths lengths = new Lengths();
   private final Lengths runs = new Lengths();
   private @Nullable SeriesSource source;
@@ -76,7 +79,12 @@ final class Survey implements TrackSink {
     tracks++;
     steps += track.length();
     changing += track.changesLabel() ? 1 : 0;
-    channelLists.merge(track.channels(), 1, Integer::sum);
+    if (track.place().source().sensors() == null) {
+      channelLists.merge(track.channels(), 1, Integer::sum);
+    } else {
+      sensors.add(track.place().source().joinedSensors());
+      sensorChannels.add(track.channels());
+    }
     lengths.add(track.length());
     for (Stretch run : Stretch.of(track, true)) {
       String label = track.labelAt(run.from());
@@ -95,6 +103,22 @@ final class Survey implements TrackSink {
     firstFault = firstFault == null ? fault : firstFault;
   }
 
+  /** Whether tables were to be joined, but none had the steps of one recording. */
+  boolean foundNoSensor() {
+    return source == null
+        && firstFault != null
+        && firstFault.why().equals(ImportNote.FAULT_NO_SENSOR.sentence());
+  }
+
+  CommonNames sensors() {
+    return sensors;
+  }
+
+  /** The channels of joined sensors that too many recordings lack. */
+  List<String> rareChannels() {
+    return sensorChannels.rare();
+  }
+
   /** The labels, if they are classes. */
   List<String> classes() {
     return List.copyOf(stepsOfLabel.keySet());
@@ -109,14 +133,21 @@ final class Survey implements TrackSink {
               + (firstFault == null ? "." : ": " + firstFault.words() + "."));
     }
     List<String> channels =
-        Collections.max(channelLists.entrySet(), Map.Entry.comparingByValue()).getKey();
+        channelLists.isEmpty()
+            ? sensorChannels.common()
+            : Collections.max(channelLists.entrySet(), Map.Entry.comparingByValue()).getKey();
     if (channels.size() > SeriesPreparation.MAX_CHANNELS) {
       throw DatasetErrors.invalidFile(
           "%s has more than the limit of %d channels."
               .formatted(file, SeriesPreparation.MAX_CHANNELS));
     }
     if (runs.isEmpty()) {
-      throw DatasetErrors.invalidFile(file + " has no recording with a label and values.");
+      throw DatasetErrors.invalidFile(
+          file
+              + " has no recording with a label and values."
+              + (source.sensors() == null
+                  ? ""
+                  : " Put the folders of the recordings into a folder for each class, and add the folder above."));
     }
     Optional<CellParser> numbers = labels.numbers(source, options.predict());
     int limit =
@@ -126,6 +157,12 @@ final class Survey implements TrackSink {
         options.series().window() != null
             || source.form() == Form.LOG
             || (RARE * changing > tracks && (changing > 1 || tracks < FEW_TRACKS));
+    if (!log && source.sensors() != null && tracks == stepsOfLabel.size()) {
+      throw DatasetErrors.invalidOption(
+          "window",
+          "%s has only one recording of each class. Cut them into windows (--window), or put the folders of several recordings into a folder for each class."
+              .formatted(file));
+    }
     Windows windows = log ? windows(file, numbers.isPresent(), run, limit) : null;
     return new Plan(
         new SeriesSource(
@@ -133,7 +170,8 @@ final class Survey implements TrackSink {
             source.labelColumn(),
             source.idColumn(),
             source.timeColumn(),
-            windows),
+            windows,
+            source.sensors() == null ? null : sensors.common()),
         channels,
         Math.max(
             SeriesPreparation.MIN_STEPS,

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.picture.folder.SensorArchive;
 import io.trainyard.data.picture.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
@@ -38,6 +39,11 @@ public record TableUpload(
   public boolean isArchiveOfRecordings() throws IOException {
     if (options.series().as() == SeriesOptions.ReadAs.TABLE) {
       return false;
+    }
+    Optional<SensorArchive> sensors = SensorArchive.open(file, folder, options, List.of());
+    if (sensors.isPresent()) {
+      sensors.get().close();
+      return true;
     }
     Optional<TableArchive> archive = TableArchive.open(file, List.of());
     if (archive.isEmpty()) {

@@ -101,6 +101,23 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
     return rows[step] < 0 ? ~rows[step] : rows[step];
   }
 
+  /** The time of each step. Those that are missing or share a time are spread up to the next. */
+  double[] times(double[] column) {
+    double[] times = new double[rows.length];
+    double usual = (column[rowNear(rows.length - 1)] - column[rows[0]]) / rows.length;
+    for (int from = 0, to = 1; to <= rows.length; to++) {
+      double start = column[rowNear(from)];
+      if (to == rows.length || column[rowNear(to)] != start) {
+        double distance = to == rows.length ? usual : (column[rowNear(to)] - start) / (to - from);
+        for (int step = from; step < to; step++) {
+          times[step] = start + (step - from) * distance;
+        }
+        from = to;
+      }
+    }
+    return times;
+  }
+
   /** The steps of a channel, from its values in all rows of the table. */
   float[] arrange(float[] column) {
     float[] steps = new float[rows.length];

@@ -87,6 +87,11 @@ record Track(
     return label.isEmpty() && steps != null && !steps.labels().stream().allMatch(String::isEmpty);
   }
 
+  /** The time of each step; empty without a column of times. */
+  double[] times() {
+    return steps == null ? new double[0] : steps.table().times(steps.timeline());
+  }
+
   /** The line at which a step is written. */
   long lineAt(int step) {
     return steps == null ? place.line() : steps.table().line(steps.timeline().rowNear(step));

@@ -1,5 +1,6 @@
 package io.trainyard.data.series;
 
+import io.trainyard.data.picture.folder.SensorArchive;
 import io.trainyard.data.picture.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ProfiledTable;
@@ -11,10 +12,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** A file of recordings in any form, which can be read several times. Not thread-safe. */
-sealed interface TrackFile extends Closeable permits TsFile, TableTracks, ArchiveTracks {
+sealed interface TrackFile extends Closeable
+    permits TsFile, TableTracks, ArchiveTracks, SensorTracks {
   void read(TrackSink sink) throws IOException;
 
   static TrackFile open(DatasetFile file, Reading reading) throws IOException {
+    Optional<SensorArchive> sensors =
+        reading.mayJoin() || !reading.sensors().isEmpty()
+            ? SensorArchive.open(file, reading.folder(), reading.options(), reading.sensors())
+            : Optional.empty();
+    if (sensors.isPresent()) {
+      return new SensorTracks(sensors.get(), reading);
+    }
     Optional<TableArchive> archive = TableArchive.open(file, reading.classes());
     return archive.isPresent() ? new ArchiveTracks(archive.get(), reading) : single(file, reading);
   }

@@ -2,18 +2,13 @@ package io.trainyard.data.picture.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ZipDirectorySize;
-import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
 import io.trainyard.data.table.file.PartPath;
-import io.trainyard.data.table.file.TableLimits;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +22,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
 
 /**
  * The tables of an untrusted zip archive. Folders tell their splits and classes as they do for
@@ -78,12 +72,8 @@ public final class TableArchive implements Closeable {
    */
   public static Optional<TableArchive> open(DatasetFile file, Collection<String> knownClasses)
       throws IOException {
-    try (InputStream in = Files.newInputStream(file.path())) {
-      // The reader of tables words the fault of a damaged workbook.
-      if (!Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
-          || ZipDirectorySize.of(file.path()).isEmpty()) {
-        return Optional.empty();
-      }
+    if (!isZip(file)) {
+      return Optional.empty();
     }
     TableArchive archive = new TableArchive(UntrustedZipFile.open(file), knownClasses);
     boolean kept = false;
@@ -97,11 +87,23 @@ public final class TableArchive implements Closeable {
     }
   }
 
+  static boolean isZip(DatasetFile file) throws IOException {
+    try (InputStream in = Files.newInputStream(file.path())) {
+      // The reader of tables words the fault of a damaged workbook.
+      return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4})
+          && ZipDirectorySize.of(file.path()).isPresent();
+    }
+  }
+
+  static boolean isTable(ArchivePath path) {
+    return ENDINGS.contains(path.ending());
+  }
+
   private boolean list() throws IOException {
     zip.forEach(
         (path, entry) -> {
           pictures |= path.hasEnding() && path.isPicture();
-          if (ENDINGS.contains(path.ending())) {
+          if (isTable(path)) {
             tables.add(new Entry(path, entry));
           } else {
             others.add(path);
@@ -170,38 +172,24 @@ public final class TableArchive implements Closeable {
         : Optional.of(ImportNote.FILES_NOT_READ.sentence(others.count(), others.first()));
   }
 
+  /** A question if the tables of a folder could also be the sensors of one recording. */
+  public Optional<String> doubt() {
+    return SensorGroup.arePossible(tables.stream().map(Entry::path).toList())
+        ? Optional.of(ImportNote.FILES_APART.sentence(tables.get(0).path(), tables.get(1).path()))
+        : Optional.empty();
+  }
+
   /** Unpacks each table into the folder. */
   public void forEach(Path folder, Visitor visitor) throws IOException {
-    long room = TableLimits.MAX_UNPACKED_BYTES;
+    Unpacker unpacker = new Unpacker(zip.file().name());
     Path copy = Files.createTempFile(folder, "recording-", ".staged");
     try {
       for (Entry table : tables) {
-        room -= unpack(table, copy, room);
+        unpacker.unpack(zip, table.entry(), copy);
         visitor.visit(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
       }
     } finally {
       Files.deleteIfExists(copy);
-    }
-  }
-
-  private long unpack(Entry table, Path copy, long room) throws IOException {
-    try (InputStream in = zip.open(table.entry());
-        OutputStream out = Files.newOutputStream(copy)) {
-      byte[] buffer = new byte[1 << 14];
-      long bytes = 0;
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        bytes += read;
-        if (bytes > room) {
-          throw DatasetErrors.invalidFile(
-              "%s unpacks to more than the limit of %d MB."
-                  .formatted(zip.file().name(), TableLimits.MAX_UNPACKED_BYTES >> 20));
-        }
-        out.write(buffer, 0, read);
-      }
-      return bytes;
-    } catch (ZipException | EOFException e) {
-      throw DatasetErrors.invalidFile(zip.file().name() + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, zip.file().name());
     }
   }
 

@@ -74,6 +74,9 @@ final class UploadBodyDocs {
     FIELDS.put("timeColumn", "For recordings: the column that orders the rows of a recording.");
     FIELDS.put("window", "For a log: the number of rows in a window.");
     FIELDS.put("stride", "For a log: the rows from the start of one window to that of the next.");
+    FIELDS.put(
+        "joinFiles",
+        "For recordings: whether the tables of a folder are the sensors of one recording.");
     FIELDS.put("grey", "For pictures: `true` removes colours.");
     FIELDS.put(
         "testShare",

@@ -1,0 +1,42 @@
+package io.trainyard.data.picture.folder;
+
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.file.TableLimits;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+
+/** Unpacks the entries of an archive, and of those in it, up to one limit. Not thread-safe. */
+final class Unpacker {
+  private final String archive;
+  private long room = TableLimits.MAX_UNPACKED_BYTES;
+
+  Unpacker(String archive) {
+    this.archive = archive;
+  }
+
+  void unpack(UntrustedZipFile zip, ZipEntry entry, Path copy) throws IOException {
+    try (InputStream in = zip.open(entry);
+        OutputStream out = Files.newOutputStream(copy)) {
+      byte[] buffer = new byte[1 << 14];
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        room -= read;
+        if (room < 0) {
+          throw DatasetErrors.invalidFile(
+              "%s unpacks to more than the limit of %d MB."
+                  .formatted(archive, TableLimits.MAX_UNPACKED_BYTES >> 20));
+        }
+        out.write(buffer, 0, read);
+      }
+    } catch (ZipException | EOFException e) {
+      throw DatasetErrors.invalidFile(zip.file().name() + " is damaged or cut off.", e)
+          .withReason(ReasonCode.FILE_DAMAGED, zip.file().name());
+    }
+  }
+}
