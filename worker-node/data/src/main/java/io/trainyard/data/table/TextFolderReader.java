@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -187,6 +188,13 @@ public final class TextFolderReader {
     String label = numbers ? NUMBER : CLASS;
     SplitChoice choice = new SplitChoice(staging.pool(itemBytes(), numbers), staging.holdOut());
     Arrangement arrangement = FileArrangement.of(staging, choice);
+    NumberLabel number =
+        numbers
+            ? StagedNumberLabels.fit(label, training, arrangement.splits(), validation, test)
+            : null;
+    if (number != null) {
+      warnings.addAll(StagedNumberLabels.warnings(label, number));
+    }
     TablePreparation preparation =
         new TablePreparation(
             TrainingStatistics.inputs(training, arrangement.splits(), List.of(), List.of(), texts),
@@ -195,9 +203,7 @@ public final class TextFolderReader {
             label,
             ",",
             texts.columns(),
-            numbers
-                ? StagedNumberLabels.fit(label, training, arrangement.splits(), validation, test)
-                : null);
+            number);
     CategoryRenumbering trained = new CategoryRenumbering(preparation, List.of());
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,

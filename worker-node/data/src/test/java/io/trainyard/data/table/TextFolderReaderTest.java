@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.picture.folder.TextArchive;
@@ -80,6 +81,15 @@ class TextFolderReaderTest {
 
     NumberLabel label = Objects.requireNonNull(NumberLabel.of(dataset.preparation()));
     assertThat(label.levels().textOf(dataset.training().label(7))).isEqualTo("4.5");
+  }
+
+  @Test
+  void namesAWildNumber() throws IOException {
+    IntStream.rangeClosed(1, 5).forEach(stars -> add("" + stars, 40));
+    add("5000", 1);
+
+    assertThat(read(Map.of("predict", "number")).warnings())
+        .contains(ImportNote.WILD_LABEL.sentence("number", "5000", "1", "5"));
   }
 
   @Test
