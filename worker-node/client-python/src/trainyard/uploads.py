@@ -59,7 +59,10 @@ def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
                 file = as_file(given, Path(scratch) / role, [*named, *options.get("columns", ())])
                 part = camel_case(f"test_{next(iter(files))}") if files else _part(file)
                 files[part] = (file.name, opened.enter_context(file.open("rb")))
-        upload: Json = rest.send("POST", path("uploads"), data=fields, files=files).json()
+        ask = {} if options.get("yes") else {"Prefer": "ask"}
+        upload: Json = rest.send(
+            "POST", path("uploads"), headers=ask, data=fields, files=files
+        ).json()
     return upload
 
 

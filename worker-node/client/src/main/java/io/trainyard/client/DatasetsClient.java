@@ -77,6 +77,15 @@ public final class DatasetsClient {
     return calls.json(call, StagedUpload.class);
   }
 
+  /**
+   * Like {@link #stage}, for a user who can answer: if a table has classes and a number such as a
+   * price, the refusal asks which is the label.
+   */
+  public StagedUpload stageOrAsk(NewDataset dataset, TransferProgress progress) {
+    Call call = upload(Route.UPLOAD_STAGE, dataset, progress).header("Prefer", "ask");
+    return calls.json(call.asRepeatable(), StagedUpload.class);
+  }
+
   private static Call upload(Route route, NewDataset dataset, TransferProgress progress) {
     Multipart form = form(dataset);
     CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);

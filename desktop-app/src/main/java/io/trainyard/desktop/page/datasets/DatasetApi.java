@@ -61,7 +61,7 @@ interface DatasetApi {
 
       @Override
       public StagedUpload stage(NewDataset dataset, TransferProgress progress) {
-        return clusterConnection.client().datasets().stage(dataset, progress);
+        return clusterConnection.client().datasets().stageOrAsk(dataset, progress);
       }
 
       @Override

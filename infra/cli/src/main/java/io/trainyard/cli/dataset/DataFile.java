@@ -28,7 +28,8 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
     int version = named ? 1 : newestVersion(datasets);
     DatasetUploader uploader = new DatasetUploader(context, json);
     StagedUpload staged =
-        uploader.stage(new NewDataset(name(version), dataset.content(), dataset.options()));
+        uploader.stage(
+            new NewDataset(name(version), dataset.content(), dataset.options()), leaveOutFaults);
     if (!leaveOutFaults && staged.preview().faults() > 0) {
       throw refuseFaults(staged, context, json);
     }

@@ -25,7 +25,10 @@ public final class DataFileOptions {
       description = "A file or folder of the same kind with the test set.")
   private @Nullable Path test;
 
-  @Option(names = "--yes", description = "Leave out faulty items and use the rest.")
+  @Option(
+      names = "--yes",
+      description =
+          "Leave out faulty items and use the rest. If the label is unclear, take a column of classes that fits.")
   private boolean yes;
 
   private final DatasetParsingOptions reading = new DatasetParsingOptions();

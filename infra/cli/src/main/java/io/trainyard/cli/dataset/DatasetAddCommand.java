@@ -54,7 +54,10 @@ public final class DatasetAddCommand extends ClusterCommand {
       description = "Upload and show the dataset, but do not publish it yet.")
   private boolean preview;
 
-  @Option(names = "--yes", description = "Leave out faulty items and publish the rest.")
+  @Option(
+      names = "--yes",
+      description =
+          "Leave out faulty items and publish the rest. If the label is unclear, take a column of classes that fits.")
   private boolean yes;
 
   public DatasetAddCommand(CommandContext context) {
@@ -67,7 +70,7 @@ public final class DatasetAddCommand extends ClusterCommand {
     TerminalOutput commandOutput = context.terminal();
     context.cluster().ensureUp(json ? commandOutput.errorConsole() : commandOutput.console());
     DatasetUploader uploader = new DatasetUploader(context, json);
-    StagedUpload staged = uploader.stage(dataset);
+    StagedUpload staged = uploader.stage(dataset, yes);
     if (!preview && (yes || staged.preview().faults() == 0)) {
       uploader.printSummary(staged);
       StoreAnswer stored = uploader.publish(staged.id(), yes);

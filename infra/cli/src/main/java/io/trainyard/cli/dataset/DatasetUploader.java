@@ -2,18 +2,22 @@ package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 
 /** Uploads and publishes a dataset, and shows the progress on a terminal. */
 record DatasetUploader(CommandContext context, boolean json) {
-  StagedUpload stage(NewDataset dataset) {
+  /** With {@code yes}, the master guesses an unclear label if it can. */
+  StagedUpload stage(NewDataset dataset, boolean yes) {
     TransferProgressLine line =
         new TransferProgressLine(
             context.terminal(), !json, "Uploading", "The master checks and stores the upload ...");
     try {
-      return context.client().datasets().stage(dataset, line);
+      DatasetsClient datasets = context.client().datasets();
+      return yes ? datasets.stage(dataset, line) : datasets.stageOrAsk(dataset, line);
     } finally {
       line.clear();
     }
@@ -25,6 +29,10 @@ record DatasetUploader(CommandContext context, boolean json) {
       UploadSummaryText.of(staged.preview())
           .forEach(line -> context.terminal().printWrapped(line, UploadSummaryText.LABEL_WIDTH));
       UploadPreviewText.faults("left out", staged.preview()).forEach(context.terminal()::print);
+    } else {
+      staged.preview().dataWarnings().stream()
+          .filter(warning -> warning.code().equals(ImportNote.LABEL_GUESSED.name()))
+          .forEach(warning -> context.terminal().notice(warning.sentence()));
     }
   }
 

@@ -70,7 +70,7 @@ public final class StagedUploads implements Uploads {
   @Override
   public StagedUpload stage(DatasetUpload given) {
     String name = DatasetName.validate(given.name());
-    DatasetUpload upload = new DatasetUpload(name, given.content(), given.options());
+    DatasetUpload upload = new DatasetUpload(name, given.content(), given.options(), given.ask());
     String hashes = UploadDigest.ofFiles(upload.content());
     Optional<StagedUpload> staged = Optional.empty();
     for (int copy = 0; staged.isEmpty(); copy++) {
@@ -145,7 +145,8 @@ public final class StagedUploads implements Uploads {
     DatasetUpload old = known.files().upload();
     String name = change.name() == null ? old.name() : DatasetName.validate(change.name());
     UploadOptions options = change.uploadOptions().orElse(old.options());
-    UploadFiles files = known.files().with(new DatasetUpload(name, old.content(), options));
+    UploadFiles files =
+        known.files().with(new DatasetUpload(name, old.content(), options, old.ask()));
     boolean same = options.equals(old.options());
     return known.with(files, same ? known.items() : uploadReader.read(files));
   }

@@ -56,7 +56,8 @@ final class StagingDirectories {
 
     /** Moves the files of an upload here. */
     DatasetUpload takeFilesOf(DatasetUpload upload) {
-      return new DatasetUpload(upload.name(), moveHere(upload.content()), upload.options());
+      return new DatasetUpload(
+          upload.name(), moveHere(upload.content()), upload.options(), upload.ask());
     }
 
     private Content moveHere(Content content) {

@@ -18,6 +18,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.TextFolderReader;
 import io.trainyard.data.table.file.ParquetParts;
+import io.trainyard.data.table.column.UnclearLabelException;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
@@ -44,12 +45,24 @@ final class UploadParser {
    */
   ParsedDataset read(DatasetUpload upload, Path folder) {
     try {
-      return read(upload.content(), upload.options(), folder);
+      return readOrGuess(upload, folder);
     } catch (IOException e) {
       // Most reads fail because the disk is full, and that message is clearer.
       disk.check();
       throw new TrainyardException(
           ErrorCode.INVALID_DATASET, "The files cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private ParsedDataset readOrGuess(DatasetUpload upload, Path folder) throws IOException {
+    try {
+      return read(upload.content(), upload.options(), folder);
+    } catch (UnclearLabelException unclear) {
+      if (upload.ask()) {
+        throw unclear;
+      }
+      return read(upload.content(), unclear.guess(upload.options()), folder)
+          .with(unclear.warning());
     }
   }
 

@@ -4,8 +4,15 @@ import io.trainyard.contract.dataset.UploadOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Uploaded files that become a dataset. */
-public record DatasetUpload(String name, Content content, UploadOptions options) {
+/**
+ * Uploaded files that become a dataset.
+ *
+ * @param ask whether an unclear label is a question even if it can be guessed
+ */
+public record DatasetUpload(String name, Content content, UploadOptions options, boolean ask) {
+  public DatasetUpload(String name, Content content, UploadOptions options) {
+    this(name, content, options, false);
+  }
 
   /** The files, by format. */
   public sealed interface Content {

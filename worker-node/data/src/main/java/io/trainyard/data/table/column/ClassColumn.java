@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,9 +147,10 @@ final class ClassColumn {
       return guess;
     }
     TableColumn last = informative.get(informative.size() - 1);
-    if (Stream.of(informative.get(0), last)
-        .anyMatch(end -> !end.equals(guess) && NumberLabelDetection.isNamedQuantity(end))) {
-      throw question(last);
+    for (TableColumn end : List.of(last, informative.get(0))) {
+      if (!end.equals(guess) && NumberLabelDetection.isNamedQuantity(end)) {
+        throw question(last, guess, end);
+      }
     }
     return guess;
   }
@@ -200,11 +200,11 @@ final class ClassColumn {
     if (lastFits && !firstFits) {
       return last;
     }
-    // Words among the inputs of a table that ends with a price are seldom its label.
-    if (header && !firstFits && NumberLabelDetection.isNumber(last)) {
-      throw question(last);
-    }
     if (words.size() == 1 && (!candidates.contains(last) || (!header && firstFits))) {
+      // Words among the inputs of a table that ends with a price are seldom its label.
+      if (header && !firstFits && NumberLabelDetection.isNumber(last)) {
+        throw question(last, words.get(0), last);
+      }
       return words.get(0);
     }
     boolean lastMayFit = isCandidate(last, ClassNumbering.MAX_CLASSES);
@@ -226,7 +226,15 @@ final class ClassColumn {
                     || column.profile().texts().size() < other.profile().texts().size());
   }
 
-  private RuntimeException question(TableColumn last) {
+  /** Proposes the guess, unless its many values are each in too few rows to be classes. */
+  private TrainyardException question(TableColumn last, TableColumn guess, TableColumn number) {
+    long classes = guess.profile().texts().size();
+    return classes <= FEW_CLASSES || guess.profile().values() >= MIN_ROWS_OF_NUMBER * classes
+        ? new UnclearLabelException(question(last), reference(guess), reference(number))
+        : question(last);
+  }
+
+  private TrainyardException question(TableColumn last) {
     TableColumn end = columns.get(columns.size() - 1);
     Optional<TableColumn> empty =
         columns.stream().filter(ClassColumn::hasClassName).filter(ClassColumn::isEmpty).findFirst();
@@ -255,7 +263,7 @@ final class ClassColumn {
   }
 
   /** Offers the columns with classes, and the numbers that are most likely meant. */
-  private RuntimeException choice(TableColumn last) {
+  private TrainyardException choice(TableColumn last) {
     List<TableColumn> offered = offered(last);
     String names =
         Words.some(offered.stream().map(TableColumn::name).toList(), MAX_CANDIDATES_NAMED);
@@ -332,7 +340,7 @@ final class ClassColumn {
     return column.profile().values() + column.profile().possibleGaps() == 0;
   }
 
-  private static RuntimeException withoutClasses(TableColumn column) {
+  private static TrainyardException withoutClasses(TableColumn column) {
     return DatasetErrors.invalidOption(
             "label", "Column " + column.name() + " has no values, so no row has a class.")
         .withReason(ReasonCode.CLASSES_EMPTY, column.name());

@@ -27,7 +27,8 @@ final class UploadDocs {
                       + " each occurs, some items, and the first 20 invalid items with their place."
                       + " The upload becomes a dataset only when it is published; otherwise it is"
                       + " discarded after an hour. Sending the same files, options and name again"
-                      + " returns the same upload.")
+                      + " returns the same upload. If a table has classes and a number such as a price, the"
+                      + " classes become the label, with a warning; the header `Prefer: ask` refuses it instead.")
               .withStatus(CREATED)
               .withErrors(INVALID_DATASET, INSUFFICIENT_STORAGE);
       case UPLOADS ->

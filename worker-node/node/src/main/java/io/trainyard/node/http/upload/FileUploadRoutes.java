@@ -9,6 +9,7 @@ import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.ClusterImportExport;
+import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.node.service.Uploads;
@@ -48,7 +49,14 @@ public final class FileUploadRoutes {
             Route.DATASET_ADD, routing -> receiveMultipart(Route.DATASET_ADD, routing, this::add))
         .onEventLoop(
             Route.UPLOAD_STAGE,
-            routing -> receiveMultipart(Route.UPLOAD_STAGE, routing, this::stage))
+            routing -> {
+              // A header, because earlier masters, which always ask, refuse unknown parameters.
+              boolean ask = "ask".equals(routing.request().getHeader("Prefer"));
+              receiveMultipart(
+                  Route.UPLOAD_STAGE,
+                  routing,
+                  (fields, files) -> stage(UploadForm.read(fields, files), ask));
+            })
         .onEventLoop(
             Route.IMPORT, routing -> receiveMultipart(Route.IMPORT, routing, this::importFile));
   }
@@ -65,8 +73,9 @@ public final class FileUploadRoutes {
     return RouteResponse.of(status, stored).withLocation(Route.DATASET.with(stored.id()));
   }
 
-  private RouteResponse stage(MultiMap fields, Map<UploadPartName, UploadedFile> files) {
-    StagedUpload staged = uploads.stage(UploadForm.read(fields, files));
+  private RouteResponse stage(DatasetUpload form, boolean ask) {
+    StagedUpload staged =
+        uploads.stage(new DatasetUpload(form.name(), form.content(), form.options(), ask));
     return RouteResponse.of(CREATED, staged).withLocation(Route.UPLOAD.with(staged.id()));
   }
 
