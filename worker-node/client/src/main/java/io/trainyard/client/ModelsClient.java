@@ -270,8 +270,8 @@ public final class ModelsClient {
   }
 
   /**
-   * Downloads the model file and verifies its hash. The target file is created or replaced only if
-   * the download is complete and valid.
+   * Downloads the model file as it is stored, and verifies its hash. The target file is created or
+   * replaced only if the download is complete and valid.
    */
   public void download(String modelId, Path target, TransferProgress progress) {
     Call call = Call.of(Route.MODEL_CONTENT, modelId);
@@ -279,16 +279,20 @@ public final class ModelsClient {
   }
 
   /**
-   * Like {@link #download}, but a model that has an encoder comes with it, so that it can be used
-   * alone. Such a file is verified by the checksums of its zip entries.
+   * Like {@link #download}, but for giving the model to others: it comes with its encoder, if it
+   * has one, and without anything of single items. If that is not the stored file, it is verified
+   * by the checksums of its zip entries.
    */
   public void downloadWithEncoder(String modelId, Path target, TransferProgress progress) {
     // The master may first have to copy the weights from Cassandra.
     Call call =
-        Call.of(Route.MODEL_CONTENT, modelId).query("withEncoder", "true").within(PREDICTION);
+        Call.of(Route.MODEL_CONTENT, modelId)
+            .query("withEncoder", "true")
+            .query("withoutItems", "true")
+            .within(PREDICTION);
     FileDownload.Check check =
         (file, hash) -> {
-          if (hash.equals(modelId) || !hasEncoder(file)) {
+          if (hash.equals(modelId) || !isCopy(file, modelId)) {
             check(modelId, hash);
           }
         };
@@ -296,14 +300,14 @@ public final class ModelsClient {
   }
 
   /** Throws if the zip is damaged: only the stream checks entries, only ZipFile finds the end. */
-  private static boolean hasEncoder(Path file) throws IOException {
+  private static boolean isCopy(Path file, String modelId) throws IOException {
     try (ZipFile directory = new ZipFile(file.toFile());
         ZipInputStream entries =
             new ZipInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       while (entries.getNextEntry() != null) {
         entries.closeEntry();
       }
-      return directory.getEntry("encoder.onnx") != null;
+      return directory.getEntry("encoder.onnx") != null || modelId.equals(directory.getComment());
     }
   }
 

@@ -57,6 +57,15 @@ class ModelWithEncoderDownloadTest {
         .hasMessageContaining("not those of model");
   }
 
+  @Test
+  void savesACopyWithoutItemsOnlyIfItNamesTheModel() throws IOException {
+    byte[] copy = zip("labels.txt", ID);
+
+    assertThat(download(copy)).hasBinaryContent(copy);
+    assertThatThrownBy(() -> download(zip("labels.txt", "1".repeat(64))))
+        .hasMessageContaining("not those of model");
+  }
+
   private Path download(byte[] answer) {
     node.on("/api/v1/models/" + ID + "/content", e -> StubNode.answer(e, 200, "x/y", answer));
     Path target = folder.resolve("model.zip");
@@ -65,8 +74,13 @@ class ModelWithEncoderDownloadTest {
   }
 
   private static byte[] zip(String entry) throws IOException {
+    return zip(entry, "");
+  }
+
+  private static byte[] zip(String entry, String comment) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      zip.setComment(comment);
       zip.setLevel(Deflater.NO_COMPRESSION);
       zip.putNextEntry(new ZipEntry(entry));
       zip.write(new byte[5000]);

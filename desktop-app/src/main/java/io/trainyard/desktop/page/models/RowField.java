@@ -3,12 +3,12 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.dataset.YesNoWords;
 import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
@@ -28,22 +28,6 @@ import org.jspecify.annotations.Nullable;
  * sentences. It may stay empty.
  */
 final class RowField {
-  /** Opposite words, as tables contain them. */
-  private static final List<List<String>> PAIRS =
-      List.of(
-          List.of("yes", "no"),
-          List.of("true", "false"),
-          List.of("y", "n"),
-          List.of("t", "f"),
-          List.of("on", "off"),
-          List.of("ja", "nein"),
-          List.of("j", "n"),
-          List.of("wahr", "falsch"),
-          List.of("oui", "non"),
-          List.of("vrai", "faux"),
-          List.of("sí", "no"),
-          List.of("1", "0"));
-
   private static final int TEXT_ROWS = 5;
 
   private final String name;
@@ -109,16 +93,9 @@ final class RowField {
     boolean opposites =
         input instanceof InputColumn.NumberInput number
             && number.syntax() == NumericColumnFormat.YES_NO;
-    return opposites ? opposites(input.example()).orElse(List.of()) : List.of();
-  }
-
-  private static Optional<List<String>> opposites(String example) {
-    String word = example.toLowerCase(Locale.ROOT);
-    return PAIRS.stream()
-        .filter(pair -> pair.contains(word))
-        .findFirst()
-        // The word keeps the letter case of the table.
-        .map(pair -> pair.stream().map(one -> one.equals(word) ? example : one).toList());
+    YesNoWords words = YesNoWords.of(input.example());
+    List<String> both = List.of(words.yes(), words.no());
+    return opposites && both.contains(input.example()) ? both : List.of();
   }
 
   private static TextField textField(Runnable onChange) {

@@ -14,7 +14,7 @@ public sealed interface InputColumn {
   /** The name of the column; without a header its number, counted from 1. */
   String name();
 
-  /** The column's value in a row of the training data, as it was written there. */
+  /** A cell as the column writes it: a real one in a dataset, an invented one in a model. */
   String example();
 
   /** Texts that count as an empty cell in this column, besides the usual ones; such as -999. */

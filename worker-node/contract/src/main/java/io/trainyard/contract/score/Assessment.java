@@ -5,6 +5,7 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param mistakes the worst first
  * @param doubtfulLabels items whose label may be wrong, the most doubtful first
  * @param columns names for the values of the items; empty for pictures
+ * @param verdict the estimate in English, after the findings that lead it; only in REST answers
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -30,7 +32,8 @@ public record Assessment(
     List<ColumnImportance> importance,
     ItemPage mistakes,
     ItemPage doubtfulLabels,
-    List<String> columns) {
+    List<String> columns,
+    @Nullable String verdict) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -45,6 +48,30 @@ public record Assessment(
     points = List.copyOf(points);
     importance = List.copyOf(importance);
     columns = List.copyOf(columns);
+  }
+
+  /** An assessment without a verdict. */
+  public Assessment(
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      List<ClassFigures> classes,
+      @Nullable ThresholdCurve curve,
+      List<NumberErrors.Point> points,
+      List<ColumnImportance> importance,
+      ItemPage mistakes,
+      ItemPage doubtfulLabels,
+      List<String> columns) {
+    this(
+        estimate,
+        findings,
+        classes,
+        curve,
+        points,
+        importance,
+        mistakes,
+        doubtfulLabels,
+        columns,
+        null);
   }
 
   /**
@@ -69,6 +96,37 @@ public record Assessment(
   public Assessment withFindings(List<Finding> found) {
     return new Assessment(
         estimate, found, classes, curve, points, importance, mistakes, doubtfulLabels, columns);
+  }
+
+  /** Adds the verdict, which the other changes drop. */
+  public Assessment withVerdict() {
+    if (estimate == null) {
+      return this;
+    }
+    String words =
+        findings.stream()
+                .filter(one -> one.code().equals("WEAKER_MODEL"))
+                .map(first -> first.text() + " ")
+                .collect(Collectors.joining())
+            + estimate.sentence();
+    return new Assessment(
+        estimate,
+        findings,
+        classes,
+        curve,
+        points,
+        importance,
+        mistakes,
+        doubtfulLabels,
+        columns,
+        words);
+  }
+
+  /** The figures without the true and predicted values of single items. */
+  public Assessment withoutItems() {
+    ItemPage none = ItemPage.EMPTY;
+    return new Assessment(
+        estimate, findings, classes, curve, List.of(), importance, none, none, columns);
   }
 
   public Assessment withItems(ItemPage worst, ItemPage doubtful, List<String> names) {

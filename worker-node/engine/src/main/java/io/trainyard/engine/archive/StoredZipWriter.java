@@ -42,6 +42,10 @@ public final class StoredZipWriter {
     zip.closeEntry();
   }
 
+  public void comment(String text) {
+    zip.setComment(text);
+  }
+
   /** Writes the zip's directory. Call this last. */
   public void finish() throws IOException {
     zip.finish();

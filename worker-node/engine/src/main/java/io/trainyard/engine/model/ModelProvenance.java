@@ -2,10 +2,12 @@ package io.trainyard.engine.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Temperature;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param labels the class names, one per class
  * @param epochs epochs learned
  * @param iterations batches learned
- * @param preparation how an item is made from a row or a picture; null for MNIST and in older files
+ * @param preparation how an item is made from a row or a picture; null for MNIST and in older
+ *     files. The examples of a table are replaced with invented ones
  * @param margin for a number: nine in ten answers for new items are at most so far from their
  *     targets; null for classes, and before the first validation
  * @param networks how many networks of the same layout answer with their mean; null for one
@@ -58,6 +61,10 @@ public record ModelProvenance(
     Objects.requireNonNull(versions, "versions");
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
+    if (preparation instanceof TablePreparation table) {
+      // Here, so that it also holds for the files and checkpoints of earlier versions.
+      preparation = InventedExamples.of(table);
+    }
     if (margin != null && !(margin >= 0 && Double.isFinite(margin))) {
       throw new IllegalArgumentException("a margin of " + margin);
     }

@@ -29,7 +29,7 @@ final class TableModelReadme {
       | column | cells | the network gets | without a value |
       |---|---|---|---|
       %s%s
-      For example:
+      An invented example:
 
       ```
       %s```
@@ -137,7 +137,7 @@ final class TableModelReadme {
     };
   }
 
-  /** A row of the training data; with a header, only the columns that the network learned from. */
+  /** An invented row; with a header, only the columns that the network learned from. */
   private static String example(TablePreparation table) {
     Map<String, String> examples = new LinkedHashMap<>();
     if (!table.header()) {

@@ -7,16 +7,13 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.Dl4jAnswerCode;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.ModelWithoutItems;
 import io.trainyard.engine.model.ReadmeText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import onnx.Onnx.ModelProto;
 
 /**
@@ -95,30 +92,13 @@ public final class ModelWithEncoder {
     Map<String, Path> tokenizer = OnnxPackage.tokenizer(provenance, weights);
     String program = program(provenance, preparation);
     StoredZipWriter zip = new StoredZipWriter(to);
-    Set<String> entries = copyAllButReadme(modelFile, zip);
+    Set<String> entries = ModelWithoutItems.copyAllButReadme(modelFile, provenance, zip);
     OnnxPackage.add(
         zip, README, readme(provenance, preparation, program) + ReadmeText.otherEntries(entries));
     OnnxPackage.add(zip, "Classify.java", program);
     zip.add("encoder.onnx", encoder::writeTo);
     OnnxPackage.addFilesOfPrograms(zip, preparation, tokenizer);
     zip.finish();
-  }
-
-  /** Returns the names of the entries. */
-  private static Set<String> copyAllButReadme(Path modelFile, StoredZipWriter zip)
-      throws IOException {
-    try (ZipFile model = new ZipFile(modelFile.toFile())) {
-      for (ZipEntry entry : model.stream().filter(e -> !e.getName().equals(README)).toList()) {
-        zip.add(
-            entry.getName(),
-            out -> {
-              try (InputStream in = model.getInputStream(entry)) {
-                in.transferTo(out);
-              }
-            });
-      }
-      return model.stream().map(ZipEntry::getName).collect(Collectors.toSet());
-    }
   }
 
   private static String program(ModelProvenance provenance, Preparation preparation) {

@@ -129,7 +129,6 @@ final class TextExamplePrograms {
             code(JAVA, JAVA_TOKENS, ExampleRowCode.ascii(examples())));
   }
 
-  /** The examples come last, because cells may contain anything. */
   private String code(String words, String tokens, String examples) {
     String code =
         (words + ifEncoder(tokens))

@@ -100,6 +100,7 @@ class EncodedExportTest {
     }
 
     ExampleRuns.unpack(download, folder);
+    sample.writeTextsIntoPrograms(folder);
     assertJavaAnswers(sample, "\\.jar$");
     assertThat(ModelFile.read(stored).provenance().embedding())
         .isEqualTo(sample.model().provenance().embedding());

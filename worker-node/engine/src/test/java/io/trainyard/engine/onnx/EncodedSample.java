@@ -17,6 +17,7 @@ import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.data.table.InventedExamples;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.SampleItems;
@@ -68,10 +69,7 @@ record EncodedSample(
         List.of("photo.png"));
   }
 
-  /**
-   * A row with gaps in the other columns, and the examples of two texts, one of them cut within a
-   * character.
-   */
+  /** A row with gaps in the other columns, and two texts, one of them cut within a character. */
   static EncodedSample row(String encoder, List<InputColumn> others) {
     List<TextColumn> columns =
         List.of(
@@ -132,5 +130,29 @@ record EncodedSample(
       OnnxPackage.write(TrainedSamples.parameters(model), preparation, weights, out);
     }
     ExampleRuns.unpack(file, folder);
+    writeTextsIntoPrograms(folder);
+  }
+
+  /** Replaces the invented examples; arguments would depend on the encoding of the system. */
+  void writeTextsIntoPrograms(Path folder) throws IOException {
+    if (!(preparation instanceof TablePreparation table)) {
+      return;
+    }
+    String invented = literals(InventedExamples.of(table));
+    for (String name : List.of("README.md", "classify.py", "classify.mjs", "Classify.java")) {
+      Path file = folder.resolve(name);
+      if (Files.exists(file)) {
+        Files.writeString(
+            file,
+            Files.readString(file)
+                .replace("{" + invented, "{" + ExampleRowCode.ascii(literals(table)))
+                .replace("[" + invented, "[" + literals(table)));
+      }
+    }
+  }
+
+  private static String literals(TablePreparation table) {
+    return String.join(
+        ", ", table.texts().stream().map(text -> ExampleRowCode.text(text.example())).toList());
   }
 }

@@ -48,6 +48,9 @@ public final class ModelService implements Models {
 
     /** See {@link Models#writeWithEncoder}. */
     boolean writeWithEncoder(String modelId, OutputStream out) throws IOException;
+
+    /** See {@link Models#writeWithoutItems}. */
+    boolean writeWithoutItems(String modelId, OutputStream out) throws IOException;
   }
 
   public ModelService(Journal journal, Blobs blobs, OnnxWriter onnx) {
@@ -84,6 +87,11 @@ public final class ModelService implements Models {
   public boolean writeWithEncoder(String model, OutputStream out) throws IOException {
     ModelView view = find(model);
     return view.model() == ModelType.MLP && onnx.writeWithEncoder(view.id(), out);
+  }
+
+  @Override
+  public boolean writeWithoutItems(String model, OutputStream out) throws IOException {
+    return onnx.writeWithoutItems(modelIdOf(model), out);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.ModelWithoutItems;
 import io.trainyard.engine.onnx.ModelWithEncoder;
 import io.trainyard.engine.onnx.OnnxPackage;
 import java.io.IOException;
@@ -56,6 +57,11 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
           ModelWithEncoder.write(file, preparations.apply(provenance), weights, out);
           return true;
         });
+  }
+
+  @Override
+  public boolean writeWithoutItems(String modelId, OutputStream out) throws IOException {
+    return withFile(modelId, file -> ModelWithoutItems.write(file, modelId, out));
   }
 
   @FunctionalInterface

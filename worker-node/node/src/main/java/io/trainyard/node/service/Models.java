@@ -31,6 +31,13 @@ public interface Models {
    */
   boolean writeWithEncoder(String model, OutputStream out) throws IOException;
 
+  /**
+   * Writes a copy of the model file that has nothing of single items.
+   *
+   * @return false, with nothing written, if the file itself has nothing of them
+   */
+  boolean writeWithoutItems(String model, OutputStream out) throws IOException;
+
   /** Writes a zip with the model in ONNX format and a page that shows how to use it. */
   void writeOnnx(String model, OutputStream out) throws IOException;
 

@@ -21,6 +21,16 @@ class ModelWithEncoderRouteTest {
     }
   }
 
+  @Test
+  void aCopyWithoutItemsDoesNotHaveTheTagOfTheStoredFile(@TempDir Path home) throws Exception {
+    try (TestWebServer node = new TestWebServer(home, Role.MASTER)) {
+      HttpResponse<byte[]> copy = download(node, "false&withoutItems=true");
+
+      assertThat(copy.body()).isEqualTo(FakeModels.content(FakeModels.WITHOUT_ITEMS_BYTES));
+      assertThat(copy.headers().firstValue("ETag")).isEmpty();
+    }
+  }
+
   private static HttpResponse<byte[]> download(TestWebServer node, String withEncoder)
       throws Exception {
     return node.client.send(

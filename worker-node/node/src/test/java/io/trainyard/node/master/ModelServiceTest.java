@@ -45,6 +45,11 @@ class ModelServiceTest {
             public boolean writeWithEncoder(String model, OutputStream out) {
               return copied.add("encoder and " + model);
             }
+
+            @Override
+            public boolean writeWithoutItems(String model, OutputStream out) {
+              return copied.add("copy of " + model);
+            }
           });
 
   @BeforeEach

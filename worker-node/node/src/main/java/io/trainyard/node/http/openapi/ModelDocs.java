@@ -89,6 +89,11 @@ final class ModelDocs {
                       "withEncoder",
                       "Whether to add the encoder, if the model has one. Such a file is created while it is"
                           + " sent, and its hash is not the model's id.",
+                      OFF),
+                  new RouteDoc.Parameter(
+                      "withoutItems",
+                      "Whether to leave out what the stored file has of single items. If it has any, the"
+                          + " model's id is the comment of the zip, and not its hash.",
                       OFF))
               .withErrors(MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE);
       case MODEL_LABEL ->
@@ -128,7 +133,7 @@ final class ModelDocs {
           RouteDoc.of(
                   MODELS,
                   "Show what a model needs for a prediction",
-                  "Shows the model's classes, and the columns of a table with an example of each or"
+                  "Shows the model's classes, and the columns of a table with an invented example of each or"
                       + " how pictures are prepared."
                       + MODEL_REFERENCE)
               .withErrors(

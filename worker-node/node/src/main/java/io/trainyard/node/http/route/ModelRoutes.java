@@ -23,7 +23,6 @@ import java.util.Locale;
 /** Routes for trained models and their files. */
 public final class ModelRoutes {
   private static final int NOT_MODIFIED = 304;
-  private static final String WITH_ENCODER = "withEncoder";
   private static final int MAX_MODELS = 500;
   private static final int ID_LENGTH_IN_FILE_NAME = 12;
 
@@ -113,17 +112,17 @@ public final class ModelRoutes {
    */
   private void content(RoutingContext routing) {
     String reference = routing.pathParam("model");
-    boolean withEncoder = withEncoder(routing.queryParam(WITH_ENCODER));
+    boolean withEncoder = isOn(routing, "withEncoder");
+    boolean withoutItems = isOn(routing, "withoutItems");
     ResponseOptions options = ResponseOptions.of(routing);
     send(
         routing,
         (out, response) -> {
           ModelView model = models.find(reference);
-          if (withEncoder) {
-            out.beforeFirstByte(() -> zipHeaders(response, name(model)).setChunked(true));
-            if (models.writeWithEncoder(model.id(), out)) {
-              return true;
-            }
+          out.beforeFirstByte(() -> zipHeaders(response, name(model)).setChunked(true));
+          if ((withEncoder && models.writeWithEncoder(model.id(), out))
+              || (withoutItems && models.writeWithoutItems(model.id(), out))) {
+            return true;
           }
           // The id is the hash of the file.
           String tag = "\"" + model.id() + "\"";
@@ -141,10 +140,11 @@ public final class ModelRoutes {
         });
   }
 
-  private static boolean withEncoder(List<String> given) {
+  private static boolean isOn(RoutingContext routing, String name) {
+    List<String> given = routing.queryParam(name);
     if (!List.of("true", "false").containsAll(given)) {
       throw TrainyardException.ofField(
-          ErrorCode.INVALID_REQUEST, WITH_ENCODER, WITH_ENCODER + " must be true or false.");
+          ErrorCode.INVALID_REQUEST, name, name + " must be true or false.");
     }
     return given.contains("true");
   }
@@ -157,9 +157,11 @@ public final class ModelRoutes {
         routing,
         (out, response) -> {
           ModelView model = models.find(reference);
-          // The same program always makes the same file from a model and its threshold.
+          // The same program always makes the same file from a model and its threshold. Files with
+          // the
+          // tag "onnx" have a real text as their example.
           String threshold = model.threshold() == null ? "" : "-" + model.threshold();
-          String tag = "\"" + model.id() + threshold + "-onnx-" + version + "\"";
+          String tag = "\"" + model.id() + threshold + "-onnx2-" + version + "\"";
           if (options.knows(tag)) {
             response.putHeader("ETag", tag);
             return false;

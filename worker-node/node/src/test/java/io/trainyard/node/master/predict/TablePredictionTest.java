@@ -24,6 +24,7 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
+import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.node.run.RunScenario;
@@ -122,10 +123,12 @@ class TablePredictionTest {
   }
 
   @Test
-  void inputsAreThePreparationOfTheModel() throws IOException {
+  void inputsAreThePreparationOfTheModelWithInventedExamples() throws IOException {
     store(3, PASSENGERS);
 
-    assertThat(predictionService.inputs("run-a").preparation()).isEqualTo(PASSENGERS);
+    assertThat(predictionService.inputs("run-a").preparation())
+        .isEqualTo(InventedExamples.of(PASSENGERS))
+        .isNotEqualTo(PASSENGERS);
     assertThat(predictionService.inputs("run-a").labels()).isEqualTo(SmallModel.LABELS);
   }
 

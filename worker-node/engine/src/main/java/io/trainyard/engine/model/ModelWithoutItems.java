@@ -1,0 +1,95 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.engine.archive.StoredZipWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Copies a stored model file without what it has of single items: the row that versions up to 0.2.0
+ * stored as the example, and the true numbers in the assessment. Thread-safe.
+ */
+public final class ModelWithoutItems {
+  private ModelWithoutItems() {}
+
+  /**
+   * Writes the copy without closing the stream. The same file always gives the same bytes.
+   *
+   * @param id of the model; it becomes the comment of the zip, whose hash is another one
+   * @return false, with nothing written, if the file has nothing to leave out
+   */
+  public static boolean write(Path file, String id, OutputStream to) throws IOException {
+    ModelProvenance provenance = ModelFile.readProvenance(file);
+    if (!hasRealExamples(file, provenance) && assessmentOfNumbers(file, provenance).isEmpty()) {
+      return false;
+    }
+    StoredZipWriter zip = new StoredZipWriter(to);
+    Set<String> entries = copyAllButReadme(file, provenance, zip);
+    String readme = ModelReadme.of(provenance) + ReadmeText.otherEntries(entries);
+    zip.add(ModelFile.README, out -> out.write(readme.getBytes(StandardCharsets.UTF_8)));
+    zip.comment(id);
+    zip.finish();
+    return true;
+  }
+
+  /** Returns the names of the entries that it has added. */
+  public static Set<String> copyAllButReadme(
+      Path file, ModelProvenance provenance, StoredZipWriter zip) throws IOException {
+    Map<String, byte[]> replaced = new HashMap<>();
+    replaced.put(ModelFile.PROVENANCE, Json.bytes(provenance));
+    assessmentOfNumbers(file, provenance)
+        .ifPresent(
+            all -> replaced.put(Attachment.ASSESSMENT.entry(), Json.bytes(all.withoutItems())));
+    try (ZipFile model = new ZipFile(file.toFile())) {
+      List<String> names =
+          model.stream()
+              .map(ZipEntry::getName)
+              .filter(name -> !name.equals(ModelFile.README))
+              .toList();
+      for (String name : names) {
+        byte[] other = replaced.get(name);
+        zip.add(name, other == null ? out -> copy(model, name, out) : out -> out.write(other));
+      }
+      return Set.copyOf(names);
+    }
+  }
+
+  /** That of classes has only positions and class names. */
+  private static Optional<Assessment> assessmentOfNumbers(Path file, ModelProvenance provenance)
+      throws IOException {
+    return NumberLabel.of(provenance.preparation()) == null
+        ? Optional.empty()
+        : ModelFile.readAttachment(file, Attachment.ASSESSMENT, Assessment.class);
+  }
+
+  private static void copy(ZipFile model, String name, OutputStream out) throws IOException {
+    try (InputStream in = model.getInputStream(model.getEntry(name))) {
+      in.transferTo(out);
+    }
+  }
+
+  private static boolean hasRealExamples(Path file, ModelProvenance provenance) throws IOException {
+    ByteArrayOutputStream stored = new ByteArrayOutputStream();
+    try (ZipFile model = new ZipFile(file.toFile())) {
+      copy(model, ModelFile.PROVENANCE, stored);
+    }
+    return !examples(stored.toByteArray()).equals(examples(Json.bytes(provenance)));
+  }
+
+  private static List<String> examples(byte[] provenance) throws IOException {
+    return Json.tree(provenance).findValuesAsText("example");
+  }
+}
