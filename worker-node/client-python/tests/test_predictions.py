@@ -32,6 +32,8 @@ def test_the_model_has_learned_from_categories_truth_values_and_dates(prices):
 
     assert [other - plain for other in others] == pytest.approx([90_000, 50_000, 58_440], rel=0.3)
     assert prices.estimate.metric == "error"
+    assert str(prices.estimate).startswith("Expect to be off by about ")
+    assert str(prices.estimate) in prices.report().html
     assert prices.estimate.value < prices.estimate.baseline / 4
 
 

@@ -1,6 +1,7 @@
 """How good a model is."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from typing import Any
 
 
 @dataclass(frozen=True)
@@ -9,7 +10,8 @@ class Estimate:
 
     `metric` is "accuracy", from 0 to 1, or "error": the mean absolute error in the unit of the
     label. `low` and `high` are the 95 % interval, and `baseline` is the score of always guessing
-    the most frequent class or the median.
+    the most frequent class or the median. `verdict` says it in the words of the command line, and
+    is what `print` and a notebook show; masters up to version 0.2.0 send none.
     """
 
     metric: str
@@ -20,8 +22,14 @@ class Estimate:
     items: int
     rmse: float | None = None
     r2: float | None = None
+    verdict: str | None = field(default=None, repr=False, compare=False)
+
+    def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
+        printer.text(str(self))
 
     def __str__(self) -> str:
+        if self.verdict:
+            return self.verdict
         value, low, high, baseline = map(
             self._text, (self.value, self.low, self.high, self.baseline)
         )

@@ -21,6 +21,9 @@ class Report:
     def save(self, file: str | os.PathLike[str]) -> None:
         Path(file).write_text(self.html, encoding="utf-8")
 
+    def __repr__(self) -> str:
+        return "<Report: a notebook shows it, and .save(file) stores it>"
+
     def _repr_html_(self) -> str:
         # The frame keeps the page's styles out of the notebook.
         style = "width:100%;height:720px;border:0"
@@ -45,7 +48,8 @@ class Model:
     @property
     def estimate(self) -> Estimate:
         """How good the model is on items that it has not learned."""
-        given = self._assessment()["estimate"]
+        assessment = self._assessment()
+        given = assessment["estimate"] | {"verdict": assessment.get("verdict")}
         return Estimate(**{field.name: given.get(field.name) for field in fields(Estimate)})
 
     @property

@@ -105,7 +105,7 @@ public record Assessment(
     }
     String words =
         findings.stream()
-                .filter(one -> one.code().equals("WEAKER_MODEL"))
+                .filter(Finding::leadsTheVerdict)
                 .map(first -> first.text() + " ")
                 .collect(Collectors.joining())
             + estimate.sentence();

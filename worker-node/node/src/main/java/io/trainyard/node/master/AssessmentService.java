@@ -51,7 +51,8 @@ public final class AssessmentService implements Assessments {
       last = new SoftReference<>(stored);
     }
     return new AssessedItemLoader(items, stored.datasetId())
-        .page(stored.assessment(), limit, offset);
+        .page(stored.assessment(), limit, offset)
+        .withVerdict();
   }
 
   private Stored read(Run run, RunResult result) throws IOException {

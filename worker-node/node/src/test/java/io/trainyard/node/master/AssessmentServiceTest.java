@@ -68,6 +68,20 @@ class AssessmentServiceTest {
   }
 
   @Test
+  void theVerdictBeginsWithAWeakerModel() throws IOException {
+    Finding weaker = new Finding("WEAKER_MODEL", List.of(), "It is weaker.", Remedy.inspect());
+    RunResult result =
+        RESULT.withAssessment(
+            Assessment.of(RESULT, List.of()).withFindings(List.of(weaker, FINDING)));
+
+    assertThat(
+            service(result, SmallModel.file(1), AssessmentServiceTest::named)
+                .assessment("run", 0, 0)
+                .verdict())
+        .isEqualTo("It is weaker. Expect about 80 % right (49 to 95). Always guessing gives 40 %.");
+  }
+
+  @Test
   void aPageOfEachListGetsItsItems(@TempDir Path folder) throws IOException {
     Assessment assessment = assessed(folder, AssessmentServiceTest::named).assessment("run", 2, 1);
 
