@@ -58,10 +58,14 @@ class ModelWithEncoderDownloadTest {
   }
 
   @Test
-  void savesACopyWithoutItemsOnlyIfItNamesTheModel() throws IOException {
+  void savesACopyThatNamesTheModel() throws IOException {
     byte[] copy = zip("labels.txt", ID);
 
     assertThat(download(copy)).hasBinaryContent(copy);
+  }
+
+  @Test
+  void refusesACopyOfAnotherModel() {
     assertThatThrownBy(() -> download(zip("labels.txt", "1".repeat(64))))
         .hasMessageContaining("not those of model");
   }

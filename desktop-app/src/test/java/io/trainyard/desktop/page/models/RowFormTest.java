@@ -68,7 +68,7 @@ class RowFormTest {
   void offersTheOppositeOfAYesOrNoInTheWordsOfTheTable() throws Exception {
     ComboBox<?> alone = (ComboBox<?>) form().fields().get(3).control();
 
-    assertThat(alone.getItems().toString()).isEqualTo("[yes, No, (empty)]");
+    assertThat(alone.getItems().toString()).isEqualTo("[Yes, No, (empty)]");
   }
 
   @Test
