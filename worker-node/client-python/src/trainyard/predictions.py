@@ -18,7 +18,8 @@ Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 _ROW = "trainyard-row"
 _FILES_IN_A_REQUEST = 100
 _PARQUET = (".parquet", ".parq", ".pq")
-_PICTURES = (".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff")
+_PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
+_PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
 def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:

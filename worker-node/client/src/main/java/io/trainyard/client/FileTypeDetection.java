@@ -23,7 +23,7 @@ final class FileTypeDetection {
   private static final Pattern PARQUET = Pattern.compile("(?i)\\.(parquet|parq|pq)$");
   private static final Pattern PICTURE =
       Pattern.compile(
-          "\\.(png|jpe?g|jfif|gif|bmp|webp|tiff?|hei[cf]|avif)$", Pattern.CASE_INSENSITIVE);
+          "\\.(png|jpe?g|jfif|gif|bmp|webp|tiff?|hei[cf]|hif|avif)$", Pattern.CASE_INSENSITIVE);
 
   private static final int SPLIT_FILES = 3;
   private static final int SNIFFED_BYTES = 4096;

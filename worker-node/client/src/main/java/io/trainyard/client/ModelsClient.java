@@ -189,7 +189,7 @@ public final class ModelsClient {
   /**
    * Classifies pictures with one request. A file that is no picture has its own error.
    *
-   * @param pictures at most {@value #MAX_PICTURES} files of up to 10 MB
+   * @param pictures at most {@value #MAX_PICTURES} files of up to 64 MB
    * @param top how many classes to return for each
    */
   public PredictionList predictPictures(

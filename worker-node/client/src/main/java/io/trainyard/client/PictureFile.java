@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,7 @@ import java.util.Optional;
 /**
  * A picture to classify. The array is not copied.
  *
- * @param bytes content of a PNG, JPEG, WebP, GIF, BMP or TIFF file
+ * @param bytes content of a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF file
  * @param invert whether to swap light and dark
  * @param fit how to fit the picture to the model's item size
  */
@@ -34,12 +35,15 @@ public record PictureFile(byte[] bytes, Invert invert, Fit fit) {
     if (typeOf(bytes).isEmpty()) {
       throw new TrainyardException(
               ErrorCode.INVALID_ITEM,
-              "The file is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture.")
+              "The file is not a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF picture.")
           .withReason(ReasonCode.INVALID_PICTURE, ImportNote.FAULT_NO_PICTURE.sentence());
     }
   }
 
   private static Optional<String> typeOf(byte[] bytes) {
+    if (HeifFile.matches(bytes)) {
+      return Optional.of("image/heif"); // the container of HEIC and AVIF
+    }
     String start =
         new String(bytes, 0, Math.min(Integer.BYTES, bytes.length), StandardCharsets.ISO_8859_1);
     return MEDIA_TYPES.entrySet().stream()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.image.Image;
@@ -40,7 +41,7 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
 
   private static final int LONGEST = 20;
 
-  private final Function<Path, Image> thumbnails;
+  private final Function<Path, ObservableValue<Image>> thumbnails;
   private final Translations texts;
 
   private final ImageView picture = new ImageView();
@@ -57,7 +58,9 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
    * @param open opens the picture that the user selects
    */
   ClassifiedPictureCell(
-      Function<Path, Image> thumbnails, Translations texts, Consumer<ClassifiedPicture> open) {
+      Function<Path, ObservableValue<Image>> thumbnails,
+      Translations texts,
+      Consumer<ClassifiedPicture> open) {
     this.thumbnails = thumbnails;
     this.texts = texts;
 
@@ -93,9 +96,9 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
       return;
     }
     String fileName = String.valueOf(item.file().getFileName());
-    // Visible only if JavaFX cannot show the format.
+    // Visible only if this computer cannot show the format.
     type.setText(fileName.substring(fileName.lastIndexOf('.') + 1));
-    picture.setImage(thumbnails.apply(item.file()));
+    picture.imageProperty().bind(thumbnails.apply(item.file()));
     best.setText(answer(item, texts));
     next.setText(second(item, texts));
     file.setText(fileName);

@@ -54,7 +54,7 @@ final class ClassifiedPicturesCard {
     this.viewModel = viewModel;
     this.texts = context.texts();
     this.shown = new FilteredList<>(viewModel.pictures());
-    Thumbnails thumbnails = new Thumbnails();
+    Thumbnails thumbnails = new Thumbnails(context.tasks());
     this.grid = new GridView<>(shown);
     grid.widthProperty().addListener((o, before, now) -> fitCells());
     grid.setCellHeight(ClassifiedPictureCell.HEIGHT);

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
@@ -11,11 +12,13 @@ import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -127,11 +130,23 @@ final class ClassifiedPicturesViewModel {
   private void add(List<ClassifiedPicture> answers, double share, TaskProgressReporter reporter) {
     if (!reporter.isCancelled()) {
       List<ClassifiedPicture> all = new ArrayList<>(pictures);
-      all.addAll(answers);
+      answers.forEach(answer -> all.add(withShortError(answer)));
       all.sort(ClassifiedPicture.LEAST_CERTAIN_FIRST);
       pictures.setAll(all);
       progress.set(share);
     }
+  }
+
+  /** The command that installs a converter stands once, above the pictures. */
+  private ClassifiedPicture withShortError(ClassifiedPicture answer) {
+    Optional<String> note =
+        Optional.ofNullable(answer.error()).flatMap(ImportNote.FAULT_NO_CONVERTER::in);
+    if (note.isEmpty()) {
+      return answer;
+    }
+    error.set(answer.file().getFileName() + " " + new ImportNoteTexts(texts).of(note.get()) + ".");
+    return new ClassifiedPicture(
+        answer.file(), List.of(), texts.get("models.noConverter"), null, null);
   }
 
   /** If a whole request is refused, asks about each file alone to find the one to blame. */

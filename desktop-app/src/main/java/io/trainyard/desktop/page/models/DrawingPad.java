@@ -80,7 +80,7 @@ final class DrawingPad extends Region {
   }
 
   /** Replaces the drawing with an image. Does not call the listener. */
-  void showPicture(Image image) {
+  void showPicture(@Nullable Image image) {
     picture = image;
     drawing = HandDrawing.EMPTY;
     draw();

@@ -39,7 +39,9 @@ record FileButtons(Translations texts, Consumer<List<Path>> open) {
     FileChooser chooser = FileChoosers.file(texts.get("models.open"));
     // Cameras write the endings in capitals, and the dialog of Linux tells them apart.
     List<String> endings =
-        Stream.of("png", "jpg", "jpeg", "gif", "bmp", "webp", "tif", "tiff")
+        Stream.of(
+                "png", "jpg", "jpeg", "heic", "heif", "hif", "avif", "gif", "bmp", "webp", "tif",
+                "tiff")
             .flatMap(ending -> Stream.of("*." + ending, "*." + ending.toUpperCase(Locale.ROOT)))
             .toList();
     chooser

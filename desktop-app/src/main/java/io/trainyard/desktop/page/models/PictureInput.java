@@ -8,12 +8,13 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
-import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -21,10 +22,13 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one picture with its file name. For a model of drawings, the user can also draw. */
 final class PictureInput {
+  private static final double SHOWN_SIDE = 1024;
+
   private final PageContext context;
   private final Translations texts;
   private final Consumer<@Nullable ModelQuestion> ask;
@@ -78,7 +82,7 @@ final class PictureInput {
   /** JavaFX draws fewer formats than models take. */
   static boolean canShow(Path file) {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-    return name.matches(".*\\.(png|jpe?g)") && !Files.isDirectory(file);
+    return name.matches(".*\\.(png|jpe?g|hei[cf]|hif|avif)") && !Files.isDirectory(file);
   }
 
   void load(Path file) {
@@ -88,15 +92,15 @@ final class PictureInput {
         context
             .tasks()
             .start(
-                BackgroundTask.unlisted(title, progress -> bytes(file))
-                    .onSuccess((byte[] bytes) -> loaded(file, bytes))
+                BackgroundTask.unlisted(title, progress -> read(file))
+                    .onSuccess((Loaded picture) -> loaded(file, picture))
                     .onFailure(failure -> context.notifications().failed(title, failure)));
   }
 
-  private void loaded(Path file, byte[] bytes) {
-    pad.showPicture(new Image(new ByteArrayInputStream(bytes)));
+  private void loaded(Path file, Loaded picture) {
+    pad.showPicture(picture.image());
     fileName.setText(String.valueOf(file.getFileName()));
-    ask.accept(new ModelQuestion.Picture(() -> bytes));
+    ask.accept(picture.question());
   }
 
   private void stopLoading() {
@@ -106,10 +110,22 @@ final class PictureInput {
     }
   }
 
-  private byte[] bytes(Path file) throws IOException {
-    if (Files.size(file) > PictureUse.MAX_FILE_BYTES) {
+  private record Loaded(@Nullable Image image, ModelQuestion.Picture question) {}
+
+  /** A file that is too large for a request is sent as it is shown. */
+  private Loaded read(Path file) throws IOException {
+    if (Files.size(file) > PictureUse.MAX_STORED_FILE_BYTES) {
       throw new IOException(texts.get("models.tooLarge"));
     }
-    return Files.readAllBytes(file);
+    byte[] bytes = Files.readAllBytes(file);
+    Image image = PicturePreview.of(bytes, SHOWN_SIDE).orElse(null);
+    byte[] sent = image != null && bytes.length > PictureUse.MAX_FILE_BYTES ? png(image) : bytes;
+    return new Loaded(image, new ModelQuestion.Picture(() -> sent));
+  }
+
+  private static byte[] png(Image image) throws IOException {
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    ImageIO.write(SwingFXUtils.fromFXImage(image, null), "png", png);
+    return png.toByteArray();
   }
 }

@@ -1,27 +1,84 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.TaskRunner;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.image.Image;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Small images of files, loaded in the background. Keeps those that were used last. */
 final class Thumbnails {
+  private static final Logger LOG = LoggerFactory.getLogger(Thumbnails.class);
   private static final int MAX_KEPT = 400;
+
+  /** Leaves threads for other tasks. */
+  private static final int MAX_LOADING = 3;
 
   /** Twice the displayed size, for sharp pictures on high-resolution screens. */
   private static final double SIZE = 2 * ClassifiedPictureCell.PICTURE_SIZE;
 
-  private final Map<Path, Image> images =
+  private final TaskRunner tasks;
+  private final Deque<Path> wanted = new ArrayDeque<>();
+  private int loading;
+  private final Map<Path, ObjectProperty<Image>> images =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Path, Image> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Path, ObjectProperty<Image>> eldest) {
           return size() > MAX_KEPT;
         }
       };
 
-  Image of(Path file) {
-    return images.computeIfAbsent(
-        file, path -> new Image(path.toUri().toString(), SIZE, SIZE, true, true, true));
+  Thumbnails(TaskRunner tasks) {
+    this.tasks = tasks;
+  }
+
+  /** The value stays null if the file cannot be shown. Use it on the JavaFX thread. */
+  ObservableValue<Image> of(Path file) {
+    if (!images.containsKey(file)) {
+      images.put(file, new SimpleObjectProperty<>());
+      wanted.push(file);
+      loadNext();
+    }
+    return Objects.requireNonNull(images.get(file));
+  }
+
+  /** The newest first: the user has scrolled past the others. */
+  private void loadNext() {
+    wanted.retainAll(images.keySet());
+    if (loading < MAX_LOADING && !wanted.isEmpty()) {
+      Path file = wanted.pop();
+      ObjectProperty<Image> image = Objects.requireNonNull(images.get(file));
+      loading++;
+      tasks
+          .start(
+              BackgroundTask.unlisted(file.toString(), progress -> load(file))
+                  .onSuccess((Optional<Image> loaded) -> loaded.ifPresent(image::set))
+                  .onFailure(
+                      failure -> LOG.atDebug().setCause(failure).log("A thumbnail cannot be made")))
+          .onEnd(
+              () -> {
+                loading--;
+                loadNext();
+              });
+    }
+  }
+
+  private static Optional<Image> load(Path file) throws IOException {
+    return Files.size(file) > PictureUse.MAX_STORED_FILE_BYTES
+        ? Optional.empty()
+        : PicturePreview.of(Files.readAllBytes(file), SIZE);
   }
 }

@@ -79,6 +79,17 @@ class ClassifiedPicturesViewModelTest {
   }
 
   @Test
+  void namesTheCommandForAConverterOnce() {
+    pictures.start(model, List.of(Path.of("a90.png"), Path.of("b.heic"), Path.of("c.heic")));
+    tasks.doAll();
+
+    assertThat(pictures.error().get()).startsWith("c.heic is a HEIC").contains("“get it”");
+    assertThat(pictures.pictures())
+        .extracting(ClassifiedPicture::error)
+        .containsExactly(null, "needs a converter", "needs a converter");
+  }
+
+  @Test
   void showsWhyTheClusterDoesNotAnswer() throws IOException {
     create("a90.png");
     api.down = true;

@@ -104,6 +104,11 @@ final class FakeModelApi implements ModelApi {
         .map(
             file -> {
               String name = String.valueOf(file.getFileName());
+              if (name.endsWith(".heic")) {
+                String error =
+                    "The picture " + ImportNote.FAULT_NO_CONVERTER.sentence("get it") + ".";
+                return new ItemPrediction(name, List.of(), null, error);
+              }
               double best = Double.parseDouble("0." + name.replaceAll("\\D", ""));
               return new ItemPrediction(
                   name,

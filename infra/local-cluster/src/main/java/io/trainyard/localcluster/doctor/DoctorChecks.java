@@ -1,5 +1,7 @@
 package io.trainyard.localcluster.doctor;
 
+import io.trainyard.contract.heif.HeifConverter;
+import io.trainyard.contract.heif.InstallCommand;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -24,6 +26,8 @@ import java.util.function.Consumer;
 
 /** Runs all checks of this computer in the order of the report. For one thread. */
 public final class DoctorChecks {
+  private static final String PHOTOS = "Photos";
+
   private final Map<String, String> environment;
   private final boolean wantsCompose;
   private final boolean hasScreen;
@@ -107,6 +111,7 @@ public final class DoctorChecks {
       report(OpenFilesCheck.ofThisProcess());
       report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster)));
       report(redis);
+      report(runCheck(PHOTOS, DoctorChecks::photos));
       report(new MnistSourceCheck(variable(MnistSourceCheck.VARIABLE), home.mnist()).examine());
       report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster)));
       report(maths.get());
@@ -122,6 +127,15 @@ public final class DoctorChecks {
     return hasScreen
         ? new DisplayCheck(installation, variable("DISPLAY")).examine()
         : DisplayCheck.none();
+  }
+
+  private static DoctorFinding photos() throws IOException {
+    return HeifConverter.INSTALLED.works()
+        ? DoctorFinding.ok(PHOTOS, "A converter for HEIC and AVIF is installed")
+        : DoctorFinding.warning(
+            PHOTOS,
+            "HEIC photos from iPhones and AVIF pictures need a converter",
+            InstallCommand.ofThisComputer());
   }
 
   private PortsCheck ports() {

@@ -159,8 +159,11 @@ public enum ImportNote {
       "has more than the limit of %d values: shorten it, or leave sensors out (--column)"),
   FAULT_LABELS("begins a recording with several labels"),
   FAULT_NO_TEXT("is no text file"),
-  FAULT_NO_PICTURE("is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture"),
+  FAULT_NO_PICTURE("is not a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF picture"),
+  /** Only older masters say this. */
   FAULT_HEIC("is a HEIC picture: open it in an image editor and export it as JPEG or PNG"),
+  FAULT_NO_CONVERTER(
+      "is a HEIC or AVIF picture and needs a converter on the master's computer: run `%s` there"),
   FAULT_CUT_OFF("is cut off or damaged"),
   FAULT_UNDECODABLE("is damaged or in a variant that cannot be decoded"),
   FAULT_PIXELS("has %d x %d pixels, but 1 to %d in all are allowed; scale it down");
@@ -190,6 +193,14 @@ public enum ImportNote {
   /** The sentence with these values. */
   public String sentence(Object... values) {
     return String.format(Locale.ROOT, template, values);
+  }
+
+  /** The sentence of this note, if a text contains it. */
+  public Optional<String> in(String text) {
+    Matcher match = pattern.matcher(text);
+    return text.length() <= MAX_LENGTH && match.find()
+        ? Optional.of(match.group())
+        : Optional.empty();
   }
 
   /** Finds the note that a sentence states; empty if it is none of these. */

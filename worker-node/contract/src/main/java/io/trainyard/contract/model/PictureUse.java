@@ -9,8 +9,11 @@ package io.trainyard.contract.model;
  * @param centred whether the drawing was cut out, scaled and centred, like MNIST's digits
  */
 public record PictureUse(int width, int height, boolean inverted, boolean centred) {
-  /** Size of the largest picture file that the master classifies. */
+  /** Size of the largest picture file that is the body of a request, which stays in memory. */
   public static final int MAX_FILE_BYTES = 10_000_000;
+
+  /** Size of the largest picture file in a dataset or a form, which the master keeps on disk. */
+  public static final int MAX_STORED_FILE_BYTES = 64 << 20;
 
   /**
    * Whether to swap light and dark; AUTO swaps them for models of digits like MNIST's if the edge

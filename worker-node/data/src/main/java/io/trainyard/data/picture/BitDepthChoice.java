@@ -1,6 +1,7 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
@@ -38,9 +39,12 @@ final class BitDepthChoice {
         pictures,
         picture -> {
           try {
-            int own =
-                PictureDecoder.decode(picture.unpack(), plain, picture.pixelLimit()).brightest();
-            brightest[0] = Math.max(brightest[0], own);
+            byte[] file = picture.unpack();
+            // Converters spread the values of HEIC and AVIF files themselves.
+            if (!HeifFile.matches(file)) {
+              int own = PictureDecoder.decode(file, plain, picture.pixelLimit()).brightest();
+              brightest[0] = Math.max(brightest[0], own);
+            }
           } catch (UnreadablePictureException e) {
             // Reported when the pictures are read.
           }

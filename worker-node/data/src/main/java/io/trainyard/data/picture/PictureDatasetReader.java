@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads a zip archive of pictures. Files that are not valid pictures are left out and reported.
- * Holds one picture in memory, whatever the archive's size. Blocking; not thread-safe.
+ * Holds a few pictures in memory, whatever the archive's size. Blocking; not thread-safe.
  */
 public final class PictureDatasetReader {
   private static final int MAX_NAMED = 3;
@@ -78,33 +78,57 @@ public final class PictureDatasetReader {
 
   private void read(DatasetFile file, boolean allTest) throws IOException {
     List<String> knownClasses = staging.classes().sortedNames();
-    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label)) {
+    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label);
+        ConversionQueue queue = new ConversionQueue()) {
       if (!allTest) {
         pictures.prepareFor(archive).ifPresent(notes::add);
         archive.numberName().ifPresent(pictures::labelWithNumbers);
         // The few labels of a test archive must not be judged on their own.
         label = label.with(pictures.hasNumbers() ? LabelKind.NUMBER : LabelKind.CLASSES);
       }
+      String archiveName = allTest ? file.name() + "/" : "";
       notes.addAll(
-          archive.forEach(picture -> read(picture, allTest, allTest ? file.name() + "/" : "")));
+          archive.forEach(
+              picture ->
+                  unpack(picture, queue, source -> add(picture, source, allTest, archiveName))));
+      queue.finish();
     }
   }
 
-  private void read(PictureArchive.Picture picture, boolean allTest, String archiveName)
+  private void unpack(
+      PictureArchive.Picture picture, ConversionQueue queue, ConversionQueue.Receiver receiver)
       throws IOException {
     try {
       byte[] file = picture.unpack();
-      if (!picture.path().hasEnding() && PictureDecoder.isUnknown(file)) {
-        return; // a text such as LICENSE
+      // Other files without an ending are texts such as LICENSE.
+      if (picture.path().hasEnding() || !PictureDecoder.isUnknown(file)) {
+        queue.add(file, receiver);
       }
+    } catch (UnreadablePictureException e) {
+      leaveOut(picture, e);
+    }
+  }
+
+  private void add(
+      PictureArchive.Picture picture,
+      ConversionQueue.Source source,
+      boolean allTest,
+      String archiveName)
+      throws IOException {
+    try {
       pictures.add(
           allTest ? TargetSplit.TEST : picture.place().split(),
           picture.place().className().orElseThrow(),
-          PictureDecoder.decode(file, pictures.preparation(), picture.pixelLimit()).pixels(),
+          PictureDecoder.decode(source.file(), pictures.preparation(), picture.pixelLimit())
+              .pixels(),
           ItemOrigin.ofFile(archiveName + picture.path().whole()));
     } catch (UnreadablePictureException e) {
-      faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(e.getMessage())));
+      leaveOut(picture, e);
     }
+  }
+
+  private void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
+    faults.add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
   }
 
   private ParsedDataset toDataset() throws IOException {

@@ -51,7 +51,7 @@ public final class PictureArchiveBuilder {
     return image;
   }
 
-  PictureArchiveBuilder add(String path, byte[] file) {
+  public PictureArchiveBuilder add(String path, byte[] file) {
     entries.put(path, file);
     return this;
   }
@@ -77,11 +77,11 @@ public final class PictureArchiveBuilder {
     return others;
   }
 
-  byte[] zip() {
+  public byte[] zip() {
     return zip(StandardCharsets.UTF_8);
   }
 
-  byte[] zip(Charset names) {
+  public byte[] zip(Charset names) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes, names)) {
       for (Map.Entry<String, byte[]> entry : entries.entrySet()) {

@@ -347,13 +347,12 @@ class PictureDatasetReaderTest {
     PictureArchiveBuilder phone = new PictureArchiveBuilder();
     for (int i = 0; i < 30; i++) {
       phone.add(
-          (i % 2 == 0 ? "a/" : "b/") + i + ".heic",
-          "....ftypheic".getBytes(StandardCharsets.UTF_8));
+          (i % 2 == 0 ? "a/" : "b/") + i + ".jp2", "\0\0\0\fjP  ".getBytes(StandardCharsets.UTF_8));
     }
 
     assertRejected(
         phone.zip(),
-        "None of the pictures can be read: a/0.heic is a HEIC picture: open it in an image editor"
+        "None of the pictures can be read: a/0.jp2 is a JPEG 2000 picture: open it in an image editor"
             + " and export it as JPEG or PNG, like 29 other files.");
   }
 

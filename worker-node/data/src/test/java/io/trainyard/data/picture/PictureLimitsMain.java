@@ -44,6 +44,8 @@ final class PictureLimitsMain {
     ask("640 million pixels", png(32_000, 20_000));
     ask("160 million pixels of WebP", webp(12_800, 12_500));
     ask("a WebP that claims large tables", Base64.getDecoder().decode(LARGE_TABLES));
+    ask("a JPEG of 200 million pixels", greyJpeg(16_320, 12_240));
+    ask("a JPEG of 400 million pixels", greyJpeg(20_000, 20_000));
     ask("2000 scans", scans(2000));
     ask("a strip of 640 MB", tiff(20_000, 32_000));
     limits.add("a file of 320 MB", new byte[MEGABYTE], new int[] {320, 1});
@@ -137,10 +139,21 @@ final class PictureLimitsMain {
     return webp;
   }
 
+  /** Each table has one code, a zero bit, so that zeros are blocks of one grey. */
+  private static byte[] greyJpeg(int columns, int rows) {
+    ByteBuffer jpeg = ByteBuffer.allocate(200 + columns * rows / 256);
+    jpeg.putShort((short) 0xFFD8).putInt(0xFFDB0043).put(new byte[65]);
+    jpeg.putInt(0xFFC0000B).put((byte) 8).putInt(rows << 16 | columns).putInt(0x01011100);
+    for (int table : new int[] {0x00, 0x10}) {
+      jpeg.putInt(0xFFC40014).put((byte) table).put((byte) 1).put(new byte[16]);
+    }
+    return jpeg.putInt(0xFFDA0008).putInt(0x01010000).put((byte) 63).array();
+  }
+
   private static byte[] scans(int count) {
-    ByteBuffer jpeg = ByteBuffer.allocate(4 + 2 * count).putInt(0xFFD8FFE0);
+    ByteBuffer jpeg = ByteBuffer.allocate(2 + 4 * count).putShort((short) 0xFFD8);
     while (jpeg.hasRemaining()) {
-      jpeg.putShort((short) 0xFFDA);
+      jpeg.putInt(0xFFDA0002);
     }
     return jpeg.array();
   }

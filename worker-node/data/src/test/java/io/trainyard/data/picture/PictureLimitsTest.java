@@ -22,10 +22,12 @@ class PictureLimitsTest {
             "160 million pixels of WebP: has 12800 x 12500 pixels, but 1 to 16000000 in all are"
                 + " allowed; scale it down",
             "a WebP that claims large tables: is damaged or in a variant that cannot be decoded",
+            "a JPEG of 200 million pixels: accepted",
+            "a JPEG of 400 million pixels: has 20000 x 20000 pixels, but 1 to 210000000 in all are allowed; scale it down",
             "2000 scans: is a JPEG with more than 200 scans: export it again",
             "a strip of 640 MB: is a TIFF with parts of more than 64 MB: export it as JPEG or PNG",
-            "a file of 320 MB: None of the pictures can be read: a/1.png is larger than 32 MB"
-                + " unpacked; b/2.png is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture.",
+            "a file of 320 MB: None of the pictures can be read: a/1.png is larger than 64 MB"
+                + " unpacked; b/2.png is not a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF picture.",
             "640 MB in all: a.zip unpacks to far more data than pictures do: over 20 times its size,"
                 + " or over 500 pixels per byte.",
             "10 billion pixels in all: a.zip unpacks to far more data than pictures do: over 20"

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.data.staging.ParsedDataset;
@@ -61,6 +62,17 @@ record PendingUpload(
   /** Whether this is the result of these files and options and this name. */
   boolean resultsFrom(String digest, String name) {
     return files.upload().name().equals(name) && files.digest().equals(digest);
+  }
+
+  /** Whether pictures were left out that can be read once a converter is installed. */
+  boolean lacksConverter() {
+    return items.dataset().firstFaults().stream()
+        .anyMatch(fault -> ImportNote.FAULT_NO_CONVERTER.in(fault.why()).isPresent());
+  }
+
+  /** Identifies the dataset, which must not be taken for that of a later, complete reading. */
+  String sourceDigest() {
+    return files.digest() + (lacksConverter() ? "/unconverted" : "");
   }
 
   PendingUpload expiringAt(Instant time) {

@@ -98,6 +98,10 @@ public final class StagedUploads implements Uploads {
     if (known != null && !known.resultsFrom(digest, upload.name())) {
       return Optional.empty();
     }
+    if (known != null && known.lacksConverter()) {
+      release(id);
+      known = null;
+    }
     PendingUpload staged =
         known == null ? read(id, upload, hashes) : known.expiringAt(clock.instant().plus(LIFETIME));
     pendingUploads.put(id, staged);
@@ -199,7 +203,7 @@ public final class StagedUploads implements Uploads {
             throw faultsRefused(dataset);
           }
           String name = upload.files().upload().name();
-          StoreAnswer stored = publisher.publish(name, upload.files().digest(), dataset);
+          StoreAnswer stored = publisher.publish(name, upload.sourceDigest(), dataset);
           publishedUploads.put(
               id, new PublishedUpload(stored.id(), name, clock.instant().plus(LIFETIME)));
           release(id);

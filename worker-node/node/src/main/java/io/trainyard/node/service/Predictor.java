@@ -1,6 +1,8 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,9 +81,21 @@ public interface Predictor {
     /** The cells of a table's row by column name. */
     record Row(Map<String, @Nullable Object> cells) implements Item {}
 
-    /** A picture file that is converted to an item. */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Picture(byte[] file, Invert invert, Fit fit) implements Item {}
+    /** A picture file that is converted to an item. A large one stays on disk until then. */
+    record Picture(long bytes, Supplier<byte[]> content, Invert invert, Fit fit) implements Item {
+      public Picture(byte[] file, Invert invert, Fit fit) {
+        this(file.length, () -> file, invert, fit);
+      }
+
+      /** Reads the file; throws INVALID_ITEM if it is larger. */
+      public byte[] file(int maxBytes) {
+        if (bytes > maxBytes) {
+          throw new TrainyardException(
+              ErrorCode.INVALID_ITEM, "A file can have at most " + maxBytes + " bytes.");
+        }
+        return content.get();
+      }
+    }
 
     /** The item that a JSON request describes. */
     static Item of(ItemRequest request) {

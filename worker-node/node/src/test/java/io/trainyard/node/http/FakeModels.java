@@ -98,7 +98,7 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
 
   private static String describe(Item item) {
     if (item instanceof Item.Picture picture) {
-      return picture.file().length + " bytes " + picture.invert() + " " + picture.fit();
+      return picture.bytes() + " bytes " + picture.invert() + " " + picture.fit();
     }
     return item instanceof Item.Row row
         ? row.cells().toString()

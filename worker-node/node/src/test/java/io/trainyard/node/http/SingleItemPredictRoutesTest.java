@@ -122,7 +122,7 @@ class SingleItemPredictRoutesTest {
 
   @Test
   void picturesAreAcceptedAsTheBody() throws Exception {
-    post("image/webp", new byte[5], "");
+    post("image/heic", new byte[5], "");
     post("image/JPEG; name=x", new byte[7], "?invert=no&fit=whole");
 
     assertThat(node.receivedRequests())
@@ -132,7 +132,7 @@ class SingleItemPredictRoutesTest {
 
   @Test
   void otherMediaTypesAndTooLargeBodiesAreRejected() throws Exception {
-    assertThat(refused("image/heic", new byte[5]))
+    assertThat(refused("image/jxl", new byte[5]))
         .satisfies(p -> assertThat(p.code()).isEqualTo(ErrorCode.UNSUPPORTED_MEDIA_TYPE))
         .satisfies(p -> assertThat(p.detail()).contains("image/jpeg, or image/png"));
     assertThat(refused("image/png", new byte[10_000_001]).code())

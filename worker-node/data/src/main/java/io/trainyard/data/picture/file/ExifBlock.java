@@ -22,7 +22,8 @@ final class ExifBlock {
     ByteBuffer bytes = ByteBuffer.wrap(file);
     return switch (format) {
       case JPEG ->
-          JpegSegment.in(file).stream()
+          JpegSegment.in(file)
+              .takeWhile(segment -> !segment.pixelsBegun())
               .filter(segment -> segment.marker() == APP1 && bytes.getInt(segment.start()) == EXIF)
               .findFirst()
               .map(segment -> segment.start() + PREFIX_BYTES);

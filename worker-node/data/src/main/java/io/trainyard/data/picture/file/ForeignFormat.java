@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.file;
 
+import io.trainyard.contract.heif.HeifFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,14 +9,6 @@ import java.util.stream.Stream;
 
 /** Files that people take for pictures or zip archives, and what to do with them. */
 public enum ForeignFormat {
-  HEIC(
-      "a HEIC picture",
-      Advice.EXPORT,
-      "????ftyphei",
-      "????ftyphev",
-      "????ftypmif1",
-      "????ftypmsf1"),
-  AVIF("an AVIF picture", Advice.EXPORT, "????ftypavi"),
   JPEG_2000("a JPEG 2000 picture", Advice.EXPORT, "\0\0\0\u000CjP  ", "\u00FFO\u00FFQ"),
   JPEG_XL("a JPEG XL picture", Advice.EXPORT, "\0\0\0\u000CJXL ", "\u00FF\n"),
   PHOTOSHOP("a Photoshop file", Advice.EXPORT, "8BPS"),
@@ -53,7 +46,7 @@ public enum ForeignFormat {
   /** Recognises a file by its first bytes, whatever its name. */
   public static Optional<ForeignFormat> of(byte[] file) {
     return Stream.of(values())
-        .filter(format -> Signature.matches(format.signature, file))
+        .filter(format -> Signature.matches(format.signature, file) && !HeifFile.matches(file))
         .findFirst()
         .or(() -> ofText(file));
   }

@@ -1,6 +1,6 @@
 package io.trainyard.data.picture.file;
 
-import java.util.List;
+import java.util.Iterator;
 
 /**
  * Finds out how the pixels of a JPEG are stored. If they are spread over several scans, as in
@@ -8,10 +8,8 @@ import java.util.List;
  * scan.
  */
 final class JpegScans {
-  /** Ordinary files have about ten. Those of embedded previews count, too. */
+  /** Ordinary files have about ten. */
   private static final int MAX_SCANS = 200;
-
-  private static final int MARKER = 0xFF;
 
   /** Where the data of a frame header states the number of colours. */
   private static final int COLOURS_AT = 5;
@@ -20,12 +18,8 @@ final class JpegScans {
 
   /** Rejects files that would occupy the decoder for very long. */
   static void check(byte[] file) throws UnreadablePictureException {
-    int scans = 0;
-    for (int i = 1; i < file.length; i++) {
-      if ((file[i] & 0xFF) == JpegSegment.START_OF_SCAN && (file[i - 1] & 0xFF) == MARKER) {
-        scans++;
-      }
-    }
+    long scans =
+        JpegSegment.in(file).filter(one -> one.marker() == JpegSegment.START_OF_SCAN).count();
     if (scans > MAX_SCANS) {
       throw new UnreadablePictureException(
           "is a JPEG with more than " + MAX_SCANS + " scans: export it again");
@@ -34,9 +28,9 @@ final class JpegScans {
 
   /** Whether the pixels are spread over several scans. */
   static boolean areSeveral(byte[] file) {
-    List<JpegSegment> segments = JpegSegment.in(file);
     int colours = 0;
-    for (JpegSegment segment : segments) {
+    for (Iterator<JpegSegment> all = JpegSegment.in(file).iterator(); all.hasNext(); ) {
+      JpegSegment segment = all.next();
       if (isFrameHeader(segment.marker()) && segment.start() + COLOURS_AT < file.length) {
         colours = file[segment.start() + COLOURS_AT];
         if ((segment.marker() & 3) == 2) {

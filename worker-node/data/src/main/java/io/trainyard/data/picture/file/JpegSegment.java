@@ -1,37 +1,42 @@
 package io.trainyard.data.picture.file;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A part of a JPEG file: the second byte of its marker, and where its data starts and ends. */
-record JpegSegment(int marker, int start, int end) {
+record JpegSegment(int marker, int start, int end, boolean pixelsBegun) {
   static final int START_OF_SCAN = 0xDA;
+  private static final int FIRST_WITH_DATA = 0xC0;
+  private static final int FIRST_RESTART = 0xD0;
+  private static final int END_OF_PICTURE = 0xD9;
   private static final int MARKER = 0xFF;
-  private static final int LENGTH_BYTES = 2;
+  private static final int HEAD_BYTES = 4;
 
-  /** Returns the segments up to the first pixels, or up to one that is damaged. */
-  static List<JpegSegment> in(byte[] file) {
-    ByteBuffer bytes = ByteBuffer.wrap(file);
-    List<JpegSegment> segments = new ArrayList<>();
-    int at = 2;
-    while (at + 2 + LENGTH_BYTES <= file.length && (file[at] & 0xFF) == MARKER) {
-      int marker = file[at + 1] & 0xFF;
-      if (marker == MARKER) {
-        at++; // a fill byte
-        continue;
+  /**
+   * Returns the segments of the first picture, as the decoder finds them. Phones append previews,
+   * gain maps and videos to it.
+   */
+  static Stream<JpegSegment> in(byte[] file) {
+    return Stream.iterate(
+        next(file, 2, false), Objects::nonNull, last -> next(file, last.end, last.pixelsBegun));
+  }
+
+  /** Skips pixels and stray bytes. An end marker that follows no pixels ends only tables. */
+  private static @Nullable JpegSegment next(byte[] file, int from, boolean afterPixels) {
+    for (int at = from; at + HEAD_BYTES <= file.length; at++) {
+      int marker = (file[at] & 0xFF) == MARKER ? file[at + 1] & 0xFF : 0;
+      if (marker == END_OF_PICTURE && afterPixels) {
+        return null;
       }
-      int start = at + 2 + LENGTH_BYTES;
-      int end = Math.min(file.length, at + 2 + (bytes.getShort(at + 2) & 0xFFFF));
-      if (end < start) {
-        break;
+      boolean bare = marker >= FIRST_RESTART && marker <= END_OF_PICTURE;
+      if (marker >= FIRST_WITH_DATA && marker != MARKER && !bare) {
+        int length = Math.max(2, (file[at + 2] & 0xFF) << 8 | (file[at + 3] & 0xFF));
+        int end = Math.min(file.length, at + 2 + length);
+        return new JpegSegment(
+            marker, at + HEAD_BYTES, end, afterPixels || marker == START_OF_SCAN);
       }
-      segments.add(new JpegSegment(marker, start, end));
-      if (marker == START_OF_SCAN) {
-        break;
-      }
-      at = end;
     }
-    return segments;
+    return null;
   }
 }

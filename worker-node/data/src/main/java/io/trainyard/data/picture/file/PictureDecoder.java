@@ -4,6 +4,8 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.heif.HeifConverter;
+import io.trainyard.contract.heif.HeifFile;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import javax.imageio.ImageReadParam;
@@ -45,8 +47,9 @@ public final class PictureDecoder {
    * @throws UnreadablePictureException if it is not a supported picture
    */
   public static DecodedPicture decode(
-      byte[] file, PicturePreparation preparation, HeaderCheck headerCheck)
+      byte[] given, PicturePreparation preparation, HeaderCheck headerCheck)
       throws UnreadablePictureException {
+    byte[] file = HeifPictures.convert(given, HeifConverter.INSTALLED);
     PictureFormat format = format(file);
     try {
       PictureLimits.checkStructure(format, file);
@@ -64,6 +67,10 @@ public final class PictureDecoder {
 
   /** Returns the size of a picture after it is turned upright, without decoding it. */
   public static Header readHeader(byte[] file) throws UnreadablePictureException {
+    if (HeifFile.matches(file)) {
+      HeifFile header = HeifPictures.header(file);
+      return new Header((int) header.rows(), (int) header.columns());
+    }
     PictureFormat format = format(file);
     ImageReader reader = null;
     try {
@@ -85,7 +92,9 @@ public final class PictureDecoder {
 
   /** Whether a file is neither a picture nor of another known format. */
   public static boolean isUnknown(byte[] file) {
-    return PictureFormat.of(file).isEmpty() && ForeignFormat.of(file).isEmpty();
+    return PictureFormat.of(file).isEmpty()
+        && !HeifFile.matches(file)
+        && ForeignFormat.of(file).isEmpty();
   }
 
   private static DecodedPicture decode(

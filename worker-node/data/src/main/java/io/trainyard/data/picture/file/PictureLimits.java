@@ -8,6 +8,9 @@ final class PictureLimits {
   /** Maximum number of pixels in a file. */
   static final long MAX_PIXELS = 64_000_000;
 
+  /** Other JPEGs are decoded line by line. The largest sensors of phones have 201 million. */
+  private static final long MAX_JPEG_PIXELS = 210_000_000;
+
   /** For JPEGs with several scans, which take up to 6 bytes of native memory for each pixel. */
   private static final long MAX_SCANNED_PIXELS = 32_000_000;
 
@@ -32,9 +35,13 @@ final class PictureLimits {
     long most =
         switch (format) {
           case WEBP -> MAX_WEBP_PIXELS;
-          case JPEG -> JpegScans.areSeveral(file) ? MAX_SCANNED_PIXELS : MAX_PIXELS;
+          case JPEG -> JpegScans.areSeveral(file) ? MAX_SCANNED_PIXELS : MAX_JPEG_PIXELS;
           default -> MAX_PIXELS;
         };
+    checkSize(columns, rows, most);
+  }
+
+  static void checkSize(long columns, long rows, long most) throws UnreadablePictureException {
     if (columns < 1 || rows < 1 || columns > most || columns * rows > most) {
       throw new UnreadablePictureException(ImportNote.FAULT_PIXELS.sentence(columns, rows, most));
     }

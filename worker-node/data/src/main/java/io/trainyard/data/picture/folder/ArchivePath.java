@@ -21,7 +21,7 @@ public record ArchivePath(List<String> folders, String file) {
   private static final Set<String> PICTURES =
       Set.of(
           "png", "jpg", "jpeg", "jpe", "jfif", "webp", "gif", "bmp", "dib", "tif", "tiff", "heic",
-          "heif", "avif", "jp2", "jxl");
+          "heif", "hif", "avif", "jp2", "jxl");
 
   private static final Set<String> TABLES = Set.of("csv", "tsv", "txt", "xlsx");
 

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.staging.DatasetErrors;
@@ -13,7 +14,7 @@ import java.io.InputStream;
  */
 final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
   /** Limit for a single picture file. */
-  static final int MAX_FILE_BYTES = 32 << 20;
+  static final int MAX_FILE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
 
   private static final long FREE_BYTES = 64L << 20;
   private static final int BYTES_PER_BYTE = 20;

@@ -3,7 +3,6 @@ package io.trainyard.data.picture.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.data.picture.PictureArchiveBuilder;
@@ -78,11 +77,6 @@ class PictureFormatsTest {
   }
 
   @Test
-  void describesTheUsualPhotosOfPhonesSoThatTheyCanBeTranslated() {
-    assertThat(ForeignFormat.HEIC.words()).isEqualTo(ImportNote.FAULT_HEIC.sentence());
-  }
-
-  @Test
   void namesTruncatedJpegs() throws Exception {
     BufferedImage noise = new BufferedImage(64, 64, BufferedImage.TYPE_INT_RGB);
     Random random = new Random(1);
@@ -106,15 +100,13 @@ class PictureFormatsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "....ftypheic | is a HEIC picture: open it in an image editor and export it as JPEG or PNG",
-        "....ftypavif | is an AVIF picture: open it in an image editor and export it as JPEG or"
-            + " PNG",
+        "....ftypheic | is damaged or in a variant that cannot be decoded",
         "....ftypisom | is a video: save single pictures of it as JPEG",
         "Rar!.... | is a RAR archive: unpack it, and add the folder or a zip archive of it",
         "%PDF-1.4 | is a PDF: open it in an image editor and export it as JPEG or PNG",
         "<!DOCTYPE html> | is a web page: download the file again",
         "<?xml?><svg> | is an SVG drawing: open it in an image editor and export it as JPEG or PNG",
-        "hello | is not a PNG, JPEG, WebP, GIF, BMP or TIFF picture"
+        "hello | is not a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF picture"
       })
   void saysWhatAFileIsInstead(String start, String words) {
     assertRejected(start.getBytes(StandardCharsets.ISO_8859_1), words);

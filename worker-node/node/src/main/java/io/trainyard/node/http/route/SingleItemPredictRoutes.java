@@ -20,7 +20,16 @@ import java.util.Set;
 /** The routes that classify one item, and show what a model needs and how it answers. */
 public final class SingleItemPredictRoutes {
   public static final Set<String> PICTURE_TYPES =
-      Set.of("image/png", "image/jpeg", "image/webp", "image/gif", "image/bmp", "image/tiff");
+      Set.of(
+          "image/png",
+          "image/jpeg",
+          "image/webp",
+          "image/gif",
+          "image/bmp",
+          "image/tiff",
+          "image/heic",
+          "image/heif",
+          "image/avif");
 
   /** The highest number of a class, whose numbers are stored in two bytes. */
   private static final int MAX_CLASS = 65_535;

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
@@ -53,7 +54,12 @@ final class PictureItemEncoder implements ItemEncoder {
   private EncodedItem decode(Item.Picture picture) {
     synchronized (DECODING) {
       PredictionItem made =
-          PredictionItem.of(picture.file(), shape, preparation, picture.invert(), picture.fit());
+          PredictionItem.of(
+              picture.file(PictureUse.MAX_STORED_FILE_BYTES),
+              shape,
+              preparation,
+              picture.invert(),
+              picture.fit());
       return new EncodedItem(content(made.item()), made.use());
     }
   }

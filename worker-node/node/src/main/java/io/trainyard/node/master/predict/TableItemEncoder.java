@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
@@ -54,7 +55,7 @@ final class TableItemEncoder implements ItemEncoder {
 
   private Map<String, @Nullable Object> cells(Item item) {
     if (item instanceof Item.Picture file) {
-      return byName(Collections.singletonList(text(file.file())));
+      return byName(Collections.singletonList(text(file.file(PictureUse.MAX_FILE_BYTES))));
     }
     return item instanceof Item.Row row ? known(row) : byName(((Item.Values) item).values());
   }

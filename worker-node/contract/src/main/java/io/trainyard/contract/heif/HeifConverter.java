@@ -1,0 +1,135 @@
+package io.trainyard.contract.heif;
+
+import java.io.File;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Converts with the first installed program that can. Programs are looked for each time, so that a
+ * new one needs no restart. Blocking; thread-safe.
+ */
+public final class HeifConverter {
+  /** Converters take about 5 bytes of memory for each pixel. */
+  public static final long MAX_PIXELS = 110_000_000;
+
+  /** An application that the Finder starts does not have Homebrew in its PATH. */
+  private static final String MAC_FOLDERS = ":/usr/bin:/opt/homebrew/bin:/usr/local/bin";
+
+  public static final HeifConverter INSTALLED =
+      new HeifConverter(
+          Objects.requireNonNullElse(System.getenv("PATH"), "")
+              + (System.getProperty("os.name").startsWith("Mac") ? MAC_FOLDERS : ""),
+          Duration.ofSeconds(30),
+          Clock.systemUTC());
+
+  /** A program that cannot convert at all rests so many times as long as it took to find out. */
+  private static final int REST = 10;
+
+  /** Each so many pixels add the time limit once more. */
+  private static final long PIXELS_IN_LIMIT = 10_000_000;
+
+  // Grey squares, which tell a damaged picture from a program that lacks the codec.
+  static final HeifFile HEIC =
+      sample(
+          """
+          AAAAHGZ0eXBoZWljAAAAAG1pZjFoZWljbWlhZgAAATptZXRhAAAAAAAAACFoZGxyAAAAAAAAAABwaWN0AAAAAAAA
+          AAAAAAAAAAAAAA5waXRtAAAAAAABAAAAImlsb2MAAAAAREAAAQABAAAAAAFeAAEAAAAAAAAAEAAAACNpaW5mAAAA
+          AAABAAAAFWluZmUCAAAAAAEAAGh2YzEAAAAAumlwcnAAAACcaXBjbwAAAHJodmNDAQQIAAAAAAAAAAAAHvAA/Pz4
+          +AAADwMgAAEAF0ABDAH//wQIAAADAJ/4AAADAAAeugJAIQABACZCAQEECAAAAwCf+AAAAwAAHsCCBBZbqSSmubAg
+          AAADACAAAAMAISIAAQAHRAHBcrAiQAAAABRpc3BlAAAAAAAAAEAAAABAAAAADnBpeGkAAAAAAQgAAAAWaXBtYQAA
+          AAAAAAABAAEDgQKDAAAAGG1kYXQAAAAMKAGuCjD0HeS1/FDA""");
+  static final HeifFile AVIF =
+      sample(
+          """
+          AAAAHGZ0eXBhdmlmAAAAAGF2aWZtaWYxbWlhZgAAAOhtZXRhAAAAAAAAACFoZGxyAAAAAAAAAABwaWN0AAAAAAAA
+          AAAAAAAAAAAAAA5waXRtAAAAAAABAAAAImlsb2MAAAAAREAAAQABAAAAAAEMAAEAAAAAAAAAFQAAACNpaW5mAAAA
+          AAABAAAAFWluZmUCAAAAAAEAAGF2MDEAAAAAaGlwcnAAAABJaXBjbwAAABNjb2xybmNseAACAAIABoAAAAAMYXYx
+          Q4EAHAAAAAAUaXNwZQAAAAAAAABAAAAAQAAAAA5waXhpAAAAAAEIAAAAF2lwbWEAAAAAAAAAAQABBIGCA4QAAAAd
+          bWRhdBIACgYYFX/9hUAyCR+Q//EAvQSfQA==""");
+
+  private final String searchPath;
+  private final Duration limit;
+  private final Clock clock;
+  private final Map<Ability, Instant> restsUntil = new ConcurrentHashMap<>();
+
+  private record Ability(ConverterProgram program, boolean avif) {}
+
+  /**
+   * @param searchPath the folders of programs, as in PATH
+   * @param limit the time that a program gets for a small picture
+   */
+  public HeifConverter(String searchPath, Duration limit, Clock clock) {
+    this.searchPath = searchPath;
+    this.limit = limit;
+    this.clock = clock;
+  }
+
+  /** How a conversion has ended. */
+  public sealed interface Result {
+    /** A JPEG or PNG file. If its pixels are not upright, its EXIF data says so. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Converted(byte[] file) implements Result {}
+
+    /** Programs that convert other pictures fail with this one. */
+    record Undecodable() implements Result {}
+
+    /** No program has the codec; {@link InstallCommand} helps. */
+    record NoConverter() implements Result {}
+  }
+
+  private static HeifFile sample(String base64) {
+    return HeifFile.read(Base64.getMimeDecoder().decode(base64)).orElseThrow();
+  }
+
+  public Result convert(HeifFile picture) throws IOException {
+    if (picture.pixels() > MAX_PIXELS) {
+      return new Result.Undecodable();
+    }
+    Duration time = limit.multipliedBy(1 + picture.pixels() / PIXELS_IN_LIMIT);
+    Result failure = new Result.NoConverter();
+    for (ConverterProgram program : programs()) {
+      Ability ability = new Ability(program, picture.isAvif());
+      Instant start = clock.instant();
+      if (start.isBefore(restsUntil.getOrDefault(ability, start))) {
+        continue;
+      }
+      Optional<byte[]> converted = program.convert(picture, time);
+      if (converted.isPresent()) {
+        return new Result.Converted(converted.get());
+      } else if (program.convert(picture.isAvif() ? AVIF : HEIC, limit).isPresent()) {
+        failure = new Result.Undecodable();
+      } else {
+        Duration lost = Duration.between(start, clock.instant());
+        restsUntil.put(ability, clock.instant().plus(lost.multipliedBy(REST)));
+      }
+    }
+    return failure;
+  }
+
+  /** Whether both HEIC and AVIF can be converted. */
+  public boolean works() throws IOException {
+    return convert(HEIC) instanceof Result.Converted && convert(AVIF) instanceof Result.Converted;
+  }
+
+  private List<ConverterProgram> programs() {
+    List<File> folders =
+        Stream.of(searchPath.split(File.pathSeparator))
+            .map(File::new)
+            .filter(File::isAbsolute)
+            .toList();
+    return ConverterProgram.NAMES.stream()
+        .flatMap(name -> folders.stream().map(folder -> new File(folder, name)))
+        .filter(file -> file.isFile() && file.canExecute())
+        .map(file -> new ConverterProgram(file.toPath()))
+        .toList();
+  }
+}

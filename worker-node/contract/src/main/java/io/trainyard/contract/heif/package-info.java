@@ -1,0 +1,8 @@
+/**
+ * Converts HEIC and AVIF pictures with a program that is installed, for the master and the control
+ * center alike.
+ */
+@NullMarked
+package io.trainyard.contract.heif;
+
+import org.jspecify.annotations.NullMarked;

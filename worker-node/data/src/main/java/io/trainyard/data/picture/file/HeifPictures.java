@@ -1,0 +1,44 @@
+package io.trainyard.data.picture.file;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.heif.HeifConverter;
+import io.trainyard.contract.heif.HeifConverter.Result;
+import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.contract.heif.InstallCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Turns HEIC and AVIF files, which Java cannot decode, into JPEG or PNG. Blocking. */
+public final class HeifPictures {
+  private HeifPictures() {}
+
+  /** Returns other files as they are. */
+  public static byte[] convert(byte[] file, HeifConverter converter)
+      throws UnreadablePictureException {
+    if (!HeifFile.matches(file)) {
+      return file;
+    }
+    try {
+      Result result = converter.convert(header(file));
+      if (result instanceof Result.Converted converted) {
+        return converted.file();
+      }
+      throw new UnreadablePictureException(
+          result instanceof Result.NoConverter
+              ? ImportNote.FAULT_NO_CONVERTER.sentence(InstallCommand.ofThisComputer())
+              : ImportNote.FAULT_UNDECODABLE.sentence());
+    } catch (IOException e) {
+      // A full disk is no fault of the picture.
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static HeifFile header(byte[] file) throws UnreadablePictureException {
+    HeifFile header =
+        HeifFile.read(file)
+            .orElseThrow(
+                () -> new UnreadablePictureException(ImportNote.FAULT_UNDECODABLE.sentence()));
+    PictureLimits.checkSize(header.columns(), header.rows(), HeifConverter.MAX_PIXELS);
+    return header;
+  }
+}
