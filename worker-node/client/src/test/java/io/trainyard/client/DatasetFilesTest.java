@@ -21,6 +21,14 @@ class DatasetFilesTest {
   @TempDir Path folder;
 
   @Test
+  void aFolderOfZippedExportsMayHaveRecordings() throws IOException {
+    Path exports = Files.createDirectory(folder.resolve("exports"));
+    Files.createFile(exports.resolve("monday.zip"));
+
+    assertThat(FileToClassify.mayHaveRecordings(List.of(exports))).isTrue();
+  }
+
+  @Test
   void combinesSeveralIdxFilesIntoOneDataset() throws IOException {
     Path testLabels = file("t10k-labels-idx1-ubyte.gz");
     Path images = file("train-images-idx3-ubyte.gz");

@@ -26,11 +26,15 @@ import java.util.zip.ZipEntry;
  * sensor, as the apps of phones export it. Not thread-safe.
  */
 public final class SensorArchive implements Closeable {
+  private static final int MAX_OTHERS = 100;
+
   private final UntrustedZipFile zip;
   private final Path folder;
   private final Predicate<ArchivePath> known;
   private final Map<ArchivePath, ZipEntry> files =
       new TreeMap<>(Comparator.comparing(ArchivePath::whole));
+  private final Set<String> others = new HashSet<>();
+  private boolean pictures;
 
   /** Receives the recordings one after the other. */
   public interface Visitor {
@@ -81,7 +85,7 @@ public final class SensorArchive implements Closeable {
             table -> asked != null || names.contains(SensorNames.of(table)));
     boolean kept = false;
     try {
-      archive.zip.forEach(archive.files::put);
+      archive.zip.forEach(archive::add);
       kept = archive.hasSensors(!sensors.isEmpty(), options.series().wantsSeries());
       return kept ? Optional.of(archive) : Optional.empty();
     } finally {
@@ -91,15 +95,25 @@ public final class SensorArchive implements Closeable {
     }
   }
 
+  /** Of other files than tables and zip files, there can be too many to keep. */
+  private void add(ArchivePath path, ZipEntry entry) {
+    pictures |= path.hasEnding() && path.isPicture();
+    if (TableArchive.isTable(path) || path.ending().equals("zip")) {
+      files.put(path, entry);
+    } else if (others.size() < MAX_OTHERS) {
+      others.add(path.file());
+    }
+  }
+
   private boolean hasSensors(boolean expected, boolean despitePictures) throws IOException {
-    if (!expected
-        && !despitePictures
-        && files.keySet().stream().anyMatch(file -> file.hasEnding() && file.isPicture())) {
+    if (pictures && !expected && !despitePictures) {
       return false;
     }
-    List<ArchivePath> tables = tables();
-    if (areSensors(tables, expected) || zips().size() <= (expected ? 0 : tables.size())) {
-      return areSensors(tables, expected);
+    if (areSensors(tables(), expected)) {
+      return true;
+    }
+    if (zips().size() <= (expected ? 0 : tables().size())) {
+      return false;
     }
     // A damaged zip file is a faulty item, so a few are tried.
     Unpacker unpacker = new Unpacker(zip.file().name());
@@ -171,6 +185,7 @@ public final class SensorArchive implements Closeable {
   }
 
   private void reportUnused(List<SensorGroup> groups, List<ArchivePath> zips, Visitor visitor) {
+    others.forEach(visitor::unused);
     Set<ArchivePath> used = new HashSet<>(zips);
     groups.forEach(group -> used.addAll(group.sensors().values()));
     files.keySet().stream()
@@ -223,7 +238,7 @@ public final class SensorArchive implements Closeable {
         return Optional.of(e);
       }
       try (SensorArchive inner = new SensorArchive(opened, folder, known)) {
-        opened.forEach(inner.files::put);
+        opened.forEach(inner::add);
         action.on(inner);
       }
       return Optional.empty();

@@ -1,7 +1,6 @@
 package io.trainyard.data.picture.folder;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,15 +21,21 @@ final class SensorNames {
               + "|(watch)?(barometer|pressure|location|gps|compass|microphone|light|proximity"
               + "|pedometer|heart[ _]?rate|wristmotion|battery|brightness|network|raw data)");
 
+  private static final Pattern METADATA = Pattern.compile("(?i).*metadata|annotation|tags|readme");
+  private static final Pattern META_FOLDER = Pattern.compile("(?s)(.*/)?meta/(device|time)\\.\\w+");
+
   /** A name such as walk3_gyro: the sensor gyro of the recording walk3. */
   record Parts(String sensor, String recording) {}
 
   private SensorNames() {}
 
-  /** The name without its ending. Phyphox has two names for one sensor, on Android and on iOS. */
+  /**
+   * The name of a table without its ending. Phyphox has two names for one sensor, on Android and on
+   * iOS.
+   */
   static String of(ArchivePath file) {
     return file.file()
-        .replaceFirst("\\.[^.]*$", "")
+        .substring(0, file.file().lastIndexOf('.'))
         .replace("Linear Acceleration", "Linear Accelerometer");
   }
 
@@ -50,8 +55,7 @@ final class SensorNames {
 
   /** What Sensor Logger and phyphox write about a recording. */
   static boolean isMetadata(ArchivePath file) {
-    return isInMetaFolder(file)
-        || of(file).toLowerCase(Locale.ROOT).matches(".*metadata|annotation|tags|readme");
+    return isInMetaFolder(file) || METADATA.matcher(of(file)).matches();
   }
 
   /** The folder of the recording to which a file belongs. */
@@ -60,6 +64,6 @@ final class SensorNames {
   }
 
   private static boolean isInMetaFolder(ArchivePath file) {
-    return file.whole().matches("(?s)(.*/)?meta/(device|time)\\.\\w+");
+    return META_FOLDER.matcher(file.whole()).matches();
   }
 }
