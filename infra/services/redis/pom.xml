@@ -17,15 +17,26 @@
 
   <properties>
     <conda.channel>https://conda.anaconda.org/conda-forge</conda.channel>
+    <conda.cache>${settings.localRepository}/.cache/trainyard-conda</conda.cache>
     <valkey.package>valkey-server-9.1.0-h519b1b1_0</valkey.package>
+    <valkey.sha256>0246587170f378baf8f72175e680b049abe39cf5ce412b6f1635fa12f93a1806</valkey.sha256>
     <openssl.package>openssl-3.6.5-h781a0a9_0</openssl.package>
+    <openssl.sha256>9c1533f1cf784f0e250919c0c9762d0b0e6bc727a79290ffb7cea1ceca1d038c</openssl.sha256>
+    <valkey.problem>Its download from ${conda.channel} failed or had a wrong SHA-256.
+To get it, connect to a network, set HTTPS_PROXY, or name a mirror with MAVEN_OPTS=-Dconda.channel=URL.</valkey.problem>
+    <valkey.advice>This build has no Valkey. ${valkey.problem} Then: ./mvnw -Dquick -Dmaven.test.skip=true package
+Or install Redis or Valkey, which Trainyard then uses. On Debian: sudo apt-get install redis-server</valkey.advice>
+    <downloads>${project.build.directory}/conda</downloads>
     <embedded-redis.programs>redis-server-*-linux-arm64</embedded-redis.programs>
   </properties>
 
   <profiles>
     <profile>
-      <!-- A conda package is a zip with a tar inside. The second step finds that tar in place, so it only unpacks it.
-           Valkey finds OpenSSL in ../lib. -->
+      <!--
+        A conda package is a zip with a tar inside. Valkey finds OpenSSL in ../lib.
+        The download plugin would end the build at a wrong hash, as when a proxy sends a web page. So Ant checks the hashes, keeps
+        good packages, and takes out their tars. The last two steps find these in place, so they only unpack them.
+      -->
       <id>valkey</id>
       <activation>
         <os>
@@ -36,13 +47,81 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>cached</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${downloads}"/>
+                    <copy todir="${downloads}" preservelastmodified="true"><fileset dir="${conda.cache}" includes="*.conda" erroronmissingdir="false"/></copy>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>hashes</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                    <fileset id="packages" dir="${downloads}" erroronmissingdir="false" includes="${valkey.package}.conda,${openssl.package}.conda"/>
+                    <condition property="valkey.missing">
+                      <not><and>
+                        <resourcecount refid="packages" count="2"/>
+                        <checksum file="${downloads}/${valkey.package}.conda" algorithm="SHA-256" property="${valkey.sha256}"/>
+                        <checksum file="${downloads}/${openssl.package}.conda" algorithm="SHA-256" property="${openssl.sha256}"/>
+                      </and></not>
+                    </condition>
+                    <copy unless:set="valkey.missing" todir="${conda.cache}" preservelastmodified="true"><fileset refid="packages"/></copy>
+                    <unzip unless:set="valkey.missing" dest="${project.build.directory}/lib"><fileset refid="packages"/><patternset includes="pkg-*"/></unzip>
+                    <sequential if:set="valkey.missing">
+                      <delete><fileset dir="${conda.cache}" erroronmissingdir="false" includes="${valkey.package}.conda,${openssl.package}.conda"/></delete>
+                      <fail if="valkey.required">A package must contain Valkey. ${valkey.problem}</fail>
+                      <echo level="warning" message="${valkey.advice}"/>
+                      <echo file="${downloads}/missing.txt" message="${valkey.advice}${line.separator}"/>
+                    </sequential>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>needed-by-tests</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target xmlns:if="ant:if">
+                    <property environment="system"/>
+                    <fail if:set="valkey.missing" message="The tests need a Redis. ${valkey.advice}">
+                      <condition><not><or>
+                        <istrue value="${skipTests}"/>
+                        <istrue value="${maven.test.skip}"/>
+                        <available file="redis-server" filepath="${system.PATH}"/>
+                        <available file="valkey-server" filepath="${system.PATH}"/>
+                      </or></not></condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>io.github.download-maven-plugin</groupId>
             <artifactId>download-maven-plugin</artifactId>
             <version>2.1.0</version>
             <configuration>
-              <unpack>true</unpack>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <readTimeOut>30000</readTimeOut>
+              <skipCache>true</skipCache>
+              <outputDirectory>${downloads}</outputDirectory>
+              <readTimeOut>15000</readTimeOut>
+              <failOnError>false</failOnError>
             </configuration>
             <executions>
               <execution>
@@ -53,20 +132,19 @@
                 </goals>
                 <configuration>
                   <url>${conda.channel}/linux-64/${valkey.package}.conda</url>
-                  <sha256>0246587170f378baf8f72175e680b049abe39cf5ce412b6f1635fa12f93a1806</sha256>
-                  <outputFileName>valkey.zip</outputFileName>
-                  <includes>pkg-*</includes>
                 </configuration>
               </execution>
               <execution>
                 <id>valkey-files</id>
-                <phase>process-resources</phase>
+                <phase>compile</phase>
                 <goals>
                   <goal>wget</goal>
                 </goals>
                 <configuration>
                   <url>${project.baseUri}target/lib/pkg-${valkey.package}.tar.zst</url>
-                  <skipCache>true</skipCache>
+                  <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                  <unpack>true</unpack>
+                  <skip>${valkey.missing}</skip>
                   <includes>bin/valkey-server</includes>
                 </configuration>
               </execution>
@@ -78,20 +156,19 @@
                 </goals>
                 <configuration>
                   <url>${conda.channel}/linux-64/${openssl.package}.conda</url>
-                  <sha256>9c1533f1cf784f0e250919c0c9762d0b0e6bc727a79290ffb7cea1ceca1d038c</sha256>
-                  <outputFileName>openssl.zip</outputFileName>
-                  <includes>pkg-*</includes>
                 </configuration>
               </execution>
               <execution>
                 <id>openssl-files</id>
-                <phase>process-resources</phase>
+                <phase>compile</phase>
                 <goals>
                   <goal>wget</goal>
                 </goals>
                 <configuration>
                   <url>${project.baseUri}target/lib/pkg-${openssl.package}.tar.zst</url>
-                  <skipCache>true</skipCache>
+                  <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                  <unpack>true</unpack>
+                  <skip>${valkey.missing}</skip>
                   <includes>lib/libssl.so.3,lib/libcrypto.so.3</includes>
                 </configuration>
               </execution>
@@ -99,6 +176,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>installer</id>
+      <properties>
+        <valkey.required>true</valkey.required>
+      </properties>
     </profile>
     <profile>
       <!-- macOS, where Java calls Intel's processors x86_64, and Linux on ARM: no build of Valkey is pinned for them. -->

@@ -4,7 +4,6 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
-import java.util.Locale;
 
 /** Checks that Redis starts: the installed one, or else the one that Trainyard contains. */
 final class RedisCheck {
@@ -21,14 +20,8 @@ final class RedisCheck {
       RedisBinary.Found found = binary.find();
       return DoctorFinding.ok(NAME, found.program() + " starts, version " + found.version());
     } catch (LocalClusterException e) {
-      return missing(String.valueOf(e.getMessage()), System.getProperty("os.name"));
+      String sentence = String.valueOf(e.getMessage()).replaceFirst(";.*|\\.$", "");
+      return DoctorFinding.fails(NAME, sentence, binary.installCommand());
     }
-  }
-
-  static DoctorFinding missing(String why, String system) {
-    boolean mac = system.toLowerCase(Locale.ROOT).startsWith("mac");
-    String sentence = why.replaceFirst(";.*", "").replaceFirst("\\.$", "");
-    return DoctorFinding.fails(
-        NAME, sentence, mac ? "brew install redis" : "sudo apt-get install redis-server");
   }
 }

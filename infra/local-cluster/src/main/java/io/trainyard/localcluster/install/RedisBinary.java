@@ -48,20 +48,32 @@ public final class RedisBinary {
    * @throws LocalClusterException if no Redis runs on this computer
    */
   public Found find() {
-    return Stream.concat(bundled().stream(), onPath())
+    return Stream.concat(bundled().stream(), onPath(NAMES))
         .flatMap(program -> tryOut(program).stream())
         .filter(found -> found.version().compareTo(OLDEST) >= 0)
         .reduce((best, next) -> next.version().compareTo(best.version()) > 0 ? next : best)
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "Redis does not start on this machine; install redis-server or valkey-server and try again."));
+                    "Redis does not start on this machine; install redis-server or valkey-server and try again: "
+                        + installCommand()));
   }
 
-  private Stream<Path> onPath() {
+  /** The command that installs one with the package manager of this computer. */
+  public String installCommand() {
+    if (onPath(List.of("dnf")).findAny().isPresent()) {
+      return "sudo dnf install valkey";
+    } else if (onPath(List.of("pacman")).findAny().isPresent()) {
+      return "sudo pacman -S valkey";
+    }
+    boolean mac = System.getProperty("os.name").startsWith("Mac");
+    return mac ? "brew install valkey" : "sudo apt-get install redis-server";
+  }
+
+  private Stream<Path> onPath(List<String> names) {
     return Arrays.stream(searchPath.split(File.pathSeparator, -1))
         .filter(folder -> !folder.isBlank())
-        .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+        .flatMap(folder -> names.stream().map(name -> Path.of(folder, name)))
         .filter(Files::isExecutable);
   }
 

@@ -3,11 +3,15 @@ package io.trainyard.localcluster.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaInstallation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verdicts of the checks at their limits. */
@@ -73,14 +77,14 @@ class CheckVerdictsTest {
   }
 
   @Test
-  void suggestsHowToInstallRedis() {
-    DoctorFinding missing = RedisCheck.missing("No Redis was found for x; install it.", "Linux");
+  void suggestsHowToInstallRedis(@TempDir Path empty) throws IOException {
+    RedisCheck check =
+        new RedisCheck(TrainyardHome.open(empty), new Installation.Distribution(empty), "");
+    String command =
+        OS.MAC.isCurrentOs() ? "brew install valkey" : "sudo apt-get install redis-server";
 
-    assertThat(missing)
-        .isEqualTo(
-            DoctorFinding.fails(
-                "Redis", "No Redis was found for x", "sudo apt-get install redis-server"));
-    assertThat(RedisCheck.missing("", "Mac OS X").remedy()).isEqualTo("brew install redis");
+    assertThat(check.examine())
+        .isEqualTo(DoctorFinding.fails("Redis", "Redis does not start on this machine", command));
   }
 
   @Test

@@ -57,6 +57,27 @@ class RedisBinaryTest {
         .hasMessageContaining("install redis-server or valkey-server");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "apt-get, sudo apt-get install redis-server",
+    "dnf, sudo dnf install valkey",
+    "pacman, sudo pacman -S valkey"
+  })
+  @EnabledOnOs(OS.LINUX)
+  void withoutAnyItNamesTheCommandOfThisSystem(String packageManager, String command)
+      throws IOException {
+    program("path/" + packageManager, "exit 1");
+
+    assertThatThrownBy(this::find).hasMessageEndingWith(command);
+  }
+
+  @Test
+  void takesAnInstalledOneIfTheBuildHasNone() throws IOException {
+    Path installed = program("path/redis-server", "echo v=6.0.16");
+
+    assertThat(find()).isEqualTo(installed);
+  }
+
   @Test
   void copiesOnceAndReplacesAChangedCopyOfTheSameSize() throws IOException {
     Path original = program(BUNDLED, "echo v=9.1.0");
@@ -72,6 +93,7 @@ class RedisBinaryTest {
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
   void theBuildBringsValkeyWithItsOpenSsl() {
+    BuiltRedis.assumeDownloaded();
     RedisBinary.Found found = new RedisBinary("", Installation.find(), folder).find();
 
     assertThat(found.version()).hasToString("9.1.0");

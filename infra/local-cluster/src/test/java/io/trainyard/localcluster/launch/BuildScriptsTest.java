@@ -92,6 +92,17 @@ class BuildScriptsTest {
   }
 
   @Test
+  void aBuildWithoutValkeyWarnsOnceAndGoesOn() throws Exception {
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    script("infra/services/redis/target/conda/missing.txt", "This build has no Valkey.");
+    script("mvnw", "touch infra/distribution/target/trainyard/BUILT");
+    script("infra/distribution/target/trainyard/bin/trainyard", "echo started");
+
+    assertThat(run("./trainyard")).containsSubsequence("has no Valkey", "started");
+    assertThat(run("./trainyard")).isEqualTo("started");
+  }
+
+  @Test
   void progressCountsModulesAndDownloads() throws Exception {
     Files.writeString(
         folder.resolve("log"),

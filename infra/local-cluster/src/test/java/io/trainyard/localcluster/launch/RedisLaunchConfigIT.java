@@ -12,6 +12,7 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.BuiltRedis;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.process.ChildProcess;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +46,11 @@ class RedisLaunchConfigIT {
 
   @SuppressWarnings("NullAway.Init")
   private ServiceLogin login;
+
+  @BeforeAll
+  static void needsTheBundledOne() {
+    BuiltRedis.assumeDownloaded();
+  }
 
   @BeforeEach
   void start() throws IOException {
