@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The modules {@code contract} and {@code client} of a released commit, compiled with the programs
- * in {@code src/test/resources/released-client}. They run without any class of the current sources.
+ * of this and earlier versions in {@code src/test/resources/released-client}. They run without any
+ * class of the current sources.
  */
 final class ReleasedClient {
   private static final Path HERE = Path.of("").toAbsolutePath();
@@ -31,7 +32,8 @@ final class ReleasedClient {
   }
 
   /** Compiles in an empty folder. Skips the test if the history lacks the commit. */
-  static ReleasedClient compile(String commit, Path folder) throws IOException {
+  static ReleasedClient compile(Release release, Path folder) throws IOException {
+    String commit = release.commit;
     List<String> lookUp = List.of("git", "cat-file", "-e", commit + "^{commit}");
     assumeTrue(
         ShellCommand.run(ROOT, Map.of(), lookUp).exitCode() == 0,
@@ -44,7 +46,9 @@ final class ReleasedClient {
     javac.addAll(List.of("-encoding", "UTF-8", "-parameters", "-proc:none"));
     javac.addAll(List.of("-cp", String.join(File.pathSeparator, jars("(jackson|jspecify)-.*"))));
     javac.addAll(sources(folder));
-    javac.addAll(sources(PROGRAMS));
+    for (Release earlier : release.history()) {
+      javac.addAll(sources(PROGRAMS.resolve(earlier.version)));
+    }
     succeed(folder, javac);
     return new ReleasedClient(folder);
   }

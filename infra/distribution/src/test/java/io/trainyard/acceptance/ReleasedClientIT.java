@@ -6,33 +6,49 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** A program with the client of a released version reads and uses the current cluster. */
 @Tag("long")
+@ParameterizedClass
+@EnumSource(Release.class)
 @SuppressWarnings("NullAway.Init")
 class ReleasedClientIT {
-  private static final String RELEASED = "45e075928a5cebdec2c0eb9c1b24c2bd85329b4a";
   private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
   private static final Map<String, String> RUN_IDS = new LinkedHashMap<>();
+  private static final Map<Release, ReleasedClient> CLIENTS = new EnumMap<>(Release.class);
 
   @TempDir static Path folder;
   private static TestCluster cluster;
   private static ReleasedClient client;
   private static JsonNode seen;
 
+  @Parameter Release release;
+
   @BeforeAll
-  static void createRunsAndReadThem(@TempDir Path sources) throws IOException {
-    client = ReleasedClient.compile(RELEASED, sources);
+  static void createRuns() throws IOException {
+    for (Release release : Release.values()) {
+      Path sources = Files.createDirectory(folder.resolve(release.version));
+      CLIENTS.put(release, ReleasedClient.compile(release, sources));
+    }
     cluster = TestCluster.shared();
     for (KindOfRun kind : KindOfRun.ALL) {
       if (kind.name().equals(KindOfRun.WITH_ENCODER)
@@ -42,6 +58,11 @@ class ReleasedClientIT {
       String dataset = kind.dataset().storeIn(cluster, folder);
       RUN_IDS.put(kind.name(), kind.creation().create(cluster, dataset));
     }
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void readThem(Release release) {
+    client = Objects.requireNonNull(CLIENTS.get(release));
     seen = client.run(cluster, "ReadCluster");
   }
 
@@ -139,6 +160,47 @@ class ReleasedClientIT {
     assertStreamedToTheEnd(own);
     assertThat(own.at("/row/classes/0/label").asText()).isEqualTo("lemon");
     assertThat(own.at("/picture/classes/0/label").asText()).isEqualTo("upright");
+  }
+
+  @Test
+  void readsWhatCameWithVersion020(@TempDir Path data) throws IOException {
+    assumeTrue(release.history().contains(Release.V0_2_0), "This client is older.");
+    Path table = ModelToRecord.CLASSES.writeData(data, new Random(1));
+    Files.writeString(table, "K100,Lyon,2021-03-04,5,no,\n", StandardOpenOption.APPEND);
+    String priced = seenRun("number as the label").at("/view/runId").asText();
+
+    JsonNode more = client.run(cluster, "ReadAssessments", table.toString(), priced);
+
+    assertAssessed(more.path("assessments"));
+    assertThat(more.path("encoders").findValuesAsText("name")).contains("resnet18", "minilm");
+    assertThat(more.at("/preview/warnings").toString()).contains("One row has no class");
+    assertThat(more.at("/preview/dataWarnings").findValuesAsText("code")).isNotEmpty();
+    assertThat(more.at("/number/number/low").asDouble())
+        .isLessThan(more.at("/number/number/high").asDouble());
+    assertThat(more.at("/number/unfamiliarCells/0/column").asText()).isEqualTo("area");
+    for (TinyDataset dataset :
+        List.of(TinyDataset.TABLE, TinyDataset.TEXTS, TinyDataset.PICTURES)) {
+      JsonNode choice =
+          seen.path("datasets").path(dataset.name()).at("/defaults/recommended/choice");
+      assertThat(choice.path("codedReasons").findValuesAsText("code"))
+          .as(dataset.name())
+          .isNotEmpty();
+    }
+  }
+
+  private static void assertAssessed(JsonNode assessments) {
+    for (String run : RUN_IDS.values()) {
+      JsonNode result = seen.path("runs").path(run).at("/view/result");
+      if (result.has("modelId")) {
+        JsonNode assessment = assessments.required(result.path("modelId").asText());
+        assertThat(assessment.at("/estimate/items").asInt()).isPositive();
+        assertThat(assessment.path("estimate")).isEqualTo(result.path("estimate"));
+      }
+    }
+    assertThat(assessments.findValues("findings").stream().flatMap(JsonNode::valueStream))
+        .isNotEmpty()
+        .allMatch(
+            finding -> finding.hasNonNull("code") && finding.at("/remedy/action").isTextual());
   }
 
   private static JsonNode seenRun(String kind) {

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestCluster implements AutoCloseable {
   private static final Path ROOT = Path.of("").toAbsolutePath();
-  private static final Path PROGRAM = ROOT.resolve("target/trainyard/bin/trainyard");
+  private static final Path PROGRAM =
+      ROOT.resolve(System.getProperty("test.program", "target/trainyard/bin/trainyard"));
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;

@@ -1,0 +1,147 @@
+package io.trainyard.acceptance;
+
+import io.trainyard.contract.codec.Json;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+
+/**
+ * Invented data, and the small model that a release trains on it for {@link RecordedModelsIT}. Some
+ * labels are wrong, so that models have mistakes, and the last new item is unlike the others.
+ */
+enum ModelToRecord {
+  CLASSES("mlp --label plan --group customer --recipe tabular --folds 3 --units 8 --epochs 30"),
+  NUMBER("mlp --label price --predict number --recipe tabular --folds 2 --units 8 --epochs 30"),
+  TEXTS("mlp --label mood --encoder none --folds 2 --units 4 --epochs 10"),
+  RECORDINGS("mlp --label label --folds 2 --units 2 --epochs 10"),
+  PICTURES("cnn --filters 4 --units 8 --epochs 10");
+
+  private static final List<String> TOWNS = List.of("Köln", "Lyon", "Porto", "");
+  private static final List<String> THINGS = List.of("film", "café", "hotel", "book", "trip");
+  private static final List<String> WORDS =
+      List.of("wonderful", "awful", "a great joy", "a waste of time", "superb", "dreadful");
+
+  private final String options;
+
+  ModelToRecord(String options) {
+    this.options = options;
+  }
+
+  /** The model type and the options of {@code trainyard train}. */
+  List<String> training() {
+    return List.of((options + " --batch-size 16 --learning-rate 0.02 --workers 1").split(" ", -1));
+  }
+
+  /** Writes into an empty folder, and returns the path for {@code trainyard train}. */
+  Path writeData(Path folder, Random random) throws IOException {
+    return this == PICTURES
+        ? writePictures(folder, random)
+        : Files.writeString(folder.resolve("data.csv"), table(120, random));
+  }
+
+  String contentType() {
+    return this == PICTURES ? "application/json" : "text/csv";
+  }
+
+  /** The body of a request for predictions. */
+  String newItems(Random random) throws IOException {
+    return switch (this) {
+      case CLASSES -> table(8, random) + "K999,Atlantis,1950-01-01,90000,maybe,basic\n";
+      case NUMBER -> table(8, random) + "Atlantis,90000,1\n";
+      case TEXTS -> table(8, random) + "Zwölf Boxkämpfer jagen Viktor quer über den Deich,happy\n";
+      case RECORDINGS -> table(4, random) + lines(32, t -> "99," + t + ",500,-" + t + "00,slow");
+      case PICTURES -> {
+        List<byte[]> pictures =
+            List.of(picture(0, 12, random), picture(1, 30, random), picture(2, 12, random));
+        yield Json.text(Map.of("pictures", pictures));
+      }
+    };
+  }
+
+  private String table(int items, Random random) {
+    return switch (this) {
+      case CLASSES ->
+          "customer,town,since,visits,member,plan\n" + lines(items, i -> customer(i, random));
+      case NUMBER -> "town,area,price\n" + lines(items, i -> house(random));
+      case TEXTS -> "review,mood\n" + lines(items, i -> review(i, random));
+      case RECORDINGS -> "id,time,x,y,label\n" + lines(items / 2 * 32, i -> step(i, random));
+      case PICTURES -> throw new IllegalStateException("pictures are no table");
+    };
+  }
+
+  private static String lines(int count, IntFunction<String> line) {
+    return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private static String customer(int row, Random random) {
+    int visits = random.nextInt(90);
+    return String.join(
+        ",",
+        "K" + (100 + row / 3),
+        TOWNS.get(random.nextInt(4)),
+        LocalDate.of(2020, 1, 1).plusDays(random.nextInt(1500)).toString(),
+        row % 7 == 3 ? "" : String.valueOf(visits),
+        random.nextBoolean() ? "yes" : "no",
+        List.of("basic", "plus", "pro").get(visits / 30));
+  }
+
+  private static String house(Random random) {
+    int town = random.nextInt(4);
+    int area = 30 + random.nextInt(170);
+    return TOWNS.get(town) + "," + area + "," + (area * (2000 + 300 * town) + random.nextInt(9000));
+  }
+
+  private static String review(int row, Random random) {
+    int word = random.nextInt(WORDS.size());
+    return "On day %s I thought that the %s was %s,%s"
+        .formatted(
+            row,
+            THINGS.get(random.nextInt(THINGS.size())),
+            WORDS.get(word),
+            (word % 2 == 0) != (row % 20 == 19) ? "happy" : "angry");
+  }
+
+  private static String step(int row, Random random) {
+    int recording = row / 32;
+    double angle = recording + row % 32 * (recording % 2 == 0 ? 0.2 : 1.1);
+    return String.format(
+        Locale.ROOT,
+        "%d,%d,%.2f,%.2f,%s",
+        recording,
+        row % 32,
+        Math.sin(angle) + 0.2 * random.nextGaussian(),
+        5 + Math.cos(angle) + 0.2 * random.nextGaussian(),
+        (recording % 2 == 0) != (recording % 20 == 19) ? "slow" : "fast");
+  }
+
+  private static Path writePictures(Path folder, Random random) throws IOException {
+    for (int i = 0; i < 60; i++) {
+      Path colour = folder.resolve((i % 2 == 0) != (i % 20 == 19) ? "blue" : "green");
+      Files.write(Files.createDirectories(colour).resolve(i + ".png"), picture(i % 2, 12, random));
+    }
+    return folder;
+  }
+
+  /** Noise in which blue (0), green (1) or red (2) is strongest. */
+  private static byte[] picture(int channel, int side, Random random) throws IOException {
+    BufferedImage picture = new BufferedImage(side, side, BufferedImage.TYPE_INT_RGB);
+    for (int pixel = 0; pixel < side * side; pixel++) {
+      picture.setRGB(
+          pixel % side, pixel / side, (random.nextInt() & 0x606060) | (0x80 << (8 * channel)));
+    }
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    ImageIO.write(picture, "png", png);
+    return png.toByteArray();
+  }
+}

@@ -1,0 +1,106 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import javax.imageio.ImageIO;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request and what a released version answered.
+ *
+ * @param body null for GET
+ */
+record RecordedAnswer(
+    String path, @Nullable String contentType, @Nullable String body, JsonNode answer) {
+  /** They describe the cluster or the moment, or word what a code beside them says. */
+  private static final Set<String> MAY_DIFFER =
+      Set.of("milliseconds", "loaded", "storedAt", "copies", "text");
+
+  /** Other processors round differently. */
+  private static final double TOLERANCE = 1e-4;
+
+  static RecordedAnswer get(TestCluster cluster, String path) {
+    return ask(cluster, path, null, null);
+  }
+
+  static RecordedAnswer ask(
+      TestCluster cluster, String path, @Nullable String contentType, @Nullable String body) {
+    HttpRequest.Builder request = cluster.request(path);
+    if (body != null) {
+      request.header("Content-Type", contentType).POST(HttpRequest.BodyPublishers.ofString(body));
+    }
+    HttpResponse<String> answer = cluster.send(request);
+    assertThat(answer.statusCode()).as("%s: %s", path, answer.body()).isEqualTo(200);
+    return new RecordedAnswer(path, contentType, body, TestCluster.json(answer));
+  }
+
+  /** Keeps only these fields of the answer. */
+  RecordedAnswer only(String... fields) {
+    return new RecordedAnswer(
+        path, contentType, body, answer.<ObjectNode>deepCopy().retain(fields));
+  }
+
+  /**
+   * Asks again, and lists each value that is missing or different. New fields are no difference.
+   */
+  List<String> differences(TestCluster cluster) {
+    List<String> differences = new ArrayList<>();
+    compare(path + " ", answer, ask(cluster, path, contentType, body).answer(), differences);
+    return differences;
+  }
+
+  private static void compare(String at, JsonNode then, JsonNode now, List<String> differences) {
+    if (then.isObject() && now.isObject()) {
+      then.propertyStream()
+          .filter(field -> !MAY_DIFFER.contains(field.getKey()))
+          .forEach(
+              field ->
+                  compare(
+                      at + "/" + field.getKey(),
+                      field.getValue(),
+                      now.path(field.getKey()),
+                      differences));
+    } else if (then.isArray() && now.isArray() && then.size() == now.size()) {
+      for (int i = 0; i < then.size(); i++) {
+        compare(at + "/" + i, then.get(i), now.get(i), differences);
+      }
+    } else if (!then.equals(now)
+        && !(at.endsWith("/png") ? Arrays.equals(pixels(then), pixels(now)) : close(then, now))) {
+      differences.add(at + " was " + then + " and is " + now);
+    }
+  }
+
+  /** Another JDK can compress the same picture differently. */
+  private static int[] pixels(JsonNode png) {
+    try {
+      byte[] bytes = Base64.getDecoder().decode(png.asText());
+      BufferedImage picture = ImageIO.read(new ByteArrayInputStream(bytes));
+      return picture == null
+          ? new int[0]
+          : picture.getRGB(
+              0, 0, picture.getWidth(), picture.getHeight(), null, 0, picture.getWidth());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean close(JsonNode then, JsonNode now) {
+    return then.isFloatingPointNumber()
+        && now.isNumber()
+        && Math.abs(then.asDouble() - now.asDouble())
+            <= TOLERANCE * Math.max(1, Math.abs(then.asDouble()));
+  }
+}

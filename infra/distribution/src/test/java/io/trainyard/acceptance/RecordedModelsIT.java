@@ -1,0 +1,80 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.codec.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The datasets and models that a released version has exported give the answers that they gave
+ * there. {@code -Drecorded.write=VERSION} records those of this version.
+ */
+@Tag("long")
+class RecordedModelsIT {
+  private static final Path RECORDED = Path.of("src/test/resources/recorded").toAbsolutePath();
+
+  private final TestCluster cluster = TestCluster.shared();
+
+  static List<String> versions() throws IOException {
+    try (Stream<Path> folders = Files.list(RECORDED)) {
+      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "recorded.write", matches = "[0-9][0-9a-z.-]+")
+  void write(@TempDir Path scratch) throws IOException {
+    String version = System.getProperty("recorded.write");
+    new ModelRecorder(cluster, version, scratch).writeTo(RECORDED.resolve(version));
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void givesTheRecordedAnswersEstimatesAndDatasets(String version) throws IOException {
+    importRuns(version);
+    List<String> lines =
+        Files.readAllLines(RECORDED.resolve(version).resolve(ModelRecorder.ANSWERS));
+
+    List<String> differences = new ArrayList<>();
+    for (String line : lines) {
+      byte[] json = line.getBytes(StandardCharsets.UTF_8);
+      differences.addAll(Json.read(json, RecordedAnswer.class).differences(cluster));
+    }
+
+    assertThat(lines).isNotEmpty();
+    assertThat(differences).isEmpty();
+  }
+
+  /** This reads all items, the groups and the last networks. */
+  @ParameterizedTest
+  @MethodSource("versions")
+  void continuesEachRecordedRun(String version) {
+    for (String run : importRuns(version)) {
+      ShellCommand.Result continued = cluster.trainyard("continue", run, "--epochs", "1");
+
+      assertThat(continued.exitCode()).as("%s%s", continued.out(), continued.err()).isZero();
+    }
+  }
+
+  private List<String> importRuns(String version) {
+    Path export = RECORDED.resolve(version).resolve(ModelRecorder.EXPORT);
+    ShellCommand.Result imported = cluster.trainyard("import", export.toString(), "--json");
+    assertThat(imported.exitCode()).as("%s%s", imported.out(), imported.err()).isZero();
+    JsonNode runs = imported.json().required("runs");
+    assertThat(runs).isNotEmpty();
+    return runs.findValuesAsText("runId");
+  }
+}

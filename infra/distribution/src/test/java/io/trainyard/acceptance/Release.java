@@ -1,0 +1,23 @@
+package io.trainyard.acceptance;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The released versions whose clients are tested, oldest first. */
+enum Release {
+  V0_1_0("0.1.0", "45e075928a5cebdec2c0eb9c1b24c2bd85329b4a"),
+  V0_2_0("0.2.0", "f91157092968cea950dac4a52e930ca506cf24bd");
+
+  final String version;
+  final String commit;
+
+  Release(String version, String commit) {
+    this.version = version;
+    this.commit = commit;
+  }
+
+  /** Itself and the earlier ones. */
+  List<Release> history() {
+    return Stream.of(values()).filter(release -> release.compareTo(this) <= 0).toList();
+  }
+}
