@@ -10,19 +10,34 @@ permissions:
 
 jobs:
   verify:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-24.04]
         java: [17, 21, 25]
+        include:
+          # Apple silicon
+          - os: macos-15
+            java: 17
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # ReleasedClientIT compiles the clients of released commits, and is skipped without them.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      # What the README tells users of a Mac to install, besides the JDK.
+      - if: runner.os == 'macOS'
+        run: brew install valkey
       - run: ./mvnw --batch-mode --no-transfer-progress verify
+      - name: Test the clients and models of released versions
+        if: matrix.java == 17
+        run: >-
+          ./mvnw --batch-mode --no-transfer-progress -Dquick -Plong verify -Dit.test=ReleasedClientIT,RecordedModelsIT
+          -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
