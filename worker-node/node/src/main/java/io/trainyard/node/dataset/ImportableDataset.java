@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record ImportableDataset(
     String id, String name, DatasetDetails details, DatasetManifest manifest, ChunkReader chunks) {
   private static final int MAX_WARNINGS = 20;
+  private static final int MAX_WARNING_LENGTH = 5000;
 
   /** Reads chunks; the bytes match the hash that is the id. */
   @FunctionalInterface
@@ -72,7 +73,7 @@ public record ImportableDataset(
       DatasetDetails details =
           new DatasetDetails(
               Words.printable(view.source()),
-              view.warnings().stream().limit(MAX_WARNINGS).map(Words::printable).toList(),
+              view.warnings().stream().limit(MAX_WARNINGS).map(ImportableDataset::warning).toList(),
               Arrays.stream(classItems).boxed().toList());
       return new ImportableDataset(id, DatasetName.validate(view.name()), details, read, chunks);
     } catch (com.fasterxml.jackson.core.JacksonException e) {
@@ -80,6 +81,10 @@ public record ImportableDataset(
     } catch (CorruptChunkException | IllegalArgumentException | ArithmeticException e) {
       throw invalid(Objects.toString(e.getMessage()), e);
     }
+  }
+
+  private static String warning(String text) {
+    return text.length() <= MAX_WARNING_LENGTH ? Words.safe(text) : Words.printable(text);
   }
 
   private static void checkNotes(DatasetManifest manifest, ChunkReader blobs) throws IOException {

@@ -22,6 +22,7 @@ class ImportableDatasetTest {
   private static final List<Integer> SHAPE = List.of(998, 1);
 
   private int reads;
+  private List<String> warnings = List.of();
 
   private ImportableDataset check(DatasetSplit training, int chunkItems) throws IOException {
     DatasetManifest manifest =
@@ -44,7 +45,7 @@ class ImportableDatasetTest {
             1,
             1,
             1,
-            List.of(),
+            warnings,
             null,
             null);
     return ImportableDataset.verify(
@@ -64,6 +65,16 @@ class ImportableDatasetTest {
 
     assertThat(reads).isEqualTo(1);
     assertThat(adopted.details().classItems()).containsExactly(500_000_000L, 0L);
+  }
+
+  @Test
+  void keepsWarningsWholeButHarmless() throws IOException {
+    String sentence =
+        "The rows were read as recordings over time (--as table treats each row alone).";
+    warnings = List.of(sentence, "two\nlines", "x".repeat(1_000_000));
+
+    assertThat(check(new DatasetSplit(7, List.of("c")), 7).details().warnings())
+        .containsExactly(sentence, "two?lines", "x".repeat(60) + "…");
   }
 
   @Test
