@@ -58,12 +58,17 @@ class RecordedModelsIT {
     assertThat(differences).isEmpty();
   }
 
-  /** This reads all items, the groups and the last networks. */
+  /** This reads all items, the groups and the networks. */
   @ParameterizedTest
   @MethodSource("versions")
   void continuesEachRecordedRun(String version) {
     for (String run : importRuns(version)) {
-      ShellCommand.Result continued = cluster.trainyard("continue", run, "--epochs", "1");
+      // An export has only the network of the model.
+      String kept = cluster.getJson("/api/v1/runs/" + run).at("/hyperparameters/keep").asText();
+      ShellCommand.Result continued =
+          kept.equals("best")
+              ? cluster.trainyard("continue", run, "--epochs", "1", "--from", "best")
+              : cluster.trainyard("continue", run, "--epochs", "1");
 
       assertThat(continued.exitCode()).as("%s%s", continued.out(), continued.err()).isZero();
     }
