@@ -142,7 +142,14 @@ class ReleasedClientIT {
 
     assertThat(comparison.path("outcomes").findValuesAsText("runId")).isEqualTo(ids);
     assertThat(comparison.at("/outcomes/0/state")).isEqualTo(run.path("state"));
-    assertThat(comparison.at("/outcomes/0/testAccuracy")).isEqualTo(run.at("/result/testAccuracy"));
+    // Only clients from 0.2.0 on see the errors of a number.
+    if (run.path("result").hasNonNull("testErrors")) {
+      assertThat(comparison.at("/outcomes/0/testError"))
+          .isEqualTo(run.at("/result/testErrors/error"));
+    } else {
+      assertThat(comparison.at("/outcomes/0/testAccuracy"))
+          .isEqualTo(run.at("/result/testAccuracy"));
+    }
     assertThat(comparison.path("differing")).isNotEmpty();
   }
 
