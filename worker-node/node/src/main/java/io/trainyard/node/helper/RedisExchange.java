@@ -48,6 +48,7 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
       new AtomicReference<>();
   private @Nullable ClientResources resources;
   private @Nullable RedisClient client;
+  private boolean closed;
 
   public RedisExchange(RedisSettings settings) {
     this.settings = settings;
@@ -121,6 +122,9 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   }
 
   private synchronized StatefulRedisConnection<String, byte[]> connection() {
+    if (closed) {
+      throw new RedisException("the exchange is closed");
+    }
     StatefulRedisConnection<String, byte[]> current = connection.get();
     if (current == null) {
       if (client == null) {
@@ -146,6 +150,7 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
 
   @Override
   public synchronized void close() {
+    closed = true;
     if (client != null) {
       client.shutdown(Duration.ZERO, Duration.ofSeconds(2));
     }

@@ -52,6 +52,19 @@ class RedisExchangeIT {
     }
   }
 
+  /** A worker that stops closes it, even if its training thread is still busy with a job. */
+  @Test
+  void aClosedExchangeFailsLikeALostRedis(RealServices services) {
+    RedisExchange exchange = exchange(services);
+    assertThat(exchange.get("unknown")).isEmpty();
+
+    exchange.close();
+
+    assertThatThrownBy(() -> exchange.push("late", VALUE)).isInstanceOf(RedisException.class);
+    assertThatThrownBy(() -> exchange.claim("late", "worker-1", Duration.ofSeconds(1)))
+        .isInstanceOf(RedisException.class);
+  }
+
   private static RedisExchange exchange(RealServices services) {
     return new RedisExchange(services.redisSettings(Duration.ofSeconds(5)));
   }
