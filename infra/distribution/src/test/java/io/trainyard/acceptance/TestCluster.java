@@ -135,11 +135,19 @@ public final class TestCluster implements AutoCloseable {
     return home;
   }
 
+  /** The folder with the data of all services. */
+  public Path dataFolder() {
+    try {
+      return home.resolve("box-" + ClusterFile.read(home.resolve("cluster.json")).topology());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** How clients log in to the services. */
   public ServiceLogin login() {
     try {
-      String topology = ClusterFile.read(home.resolve("cluster.json")).topology();
-      return new LocalClusterFolder(home.resolve("box-" + topology)).login();
+      return new LocalClusterFolder(dataFolder()).login();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

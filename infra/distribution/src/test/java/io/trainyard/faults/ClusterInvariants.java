@@ -130,7 +130,7 @@ final class ClusterInvariants {
   }
 
   private List<Path> stagedFiles() {
-    try (Stream<Path> files = Files.walk(cluster.cluster().home().resolve("box-full"))) {
+    try (Stream<Path> files = Files.walk(cluster.cluster().dataFolder())) {
       return files
           .filter(file -> Files.isRegularFile(file))
           .filter(file -> file.toString().contains("staging"))

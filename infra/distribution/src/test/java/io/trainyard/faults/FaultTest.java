@@ -21,8 +21,16 @@ import org.junit.jupiter.api.BeforeEach;
 /** Starts each test on an idle cluster, and checks the {@link ClusterInvariants} after it. */
 @OwnCluster(OwnCluster.SHARED_FULL)
 abstract class FaultTest {
-  final FaultTestCluster cluster = FaultTestCluster.shared();
+  final FaultTestCluster cluster;
   private final List<String> accepted = new CopyOnWriteArrayList<>();
+
+  FaultTest() {
+    this(FaultTestCluster.shared());
+  }
+
+  FaultTest(FaultTestCluster cluster) {
+    this.cluster = cluster;
+  }
 
   @BeforeEach
   void awaitIdleCluster() {

@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The full local cluster that all fault tests share and break, with clients that observe it. */
+/** A local cluster that fault tests break, with clients that observe it. */
 final class FaultTestCluster implements ObservedCluster {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
 
@@ -63,8 +63,8 @@ final class FaultTestCluster implements ObservedCluster {
     }
   }
 
-  private FaultTestCluster() {
-    this.cluster = TestCluster.sharedFull();
+  FaultTestCluster(TestCluster cluster) {
+    this.cluster = cluster;
     this.clusterProcesses = new ClusterProcesses(cluster.home());
     this.observers = connect();
     cluster.beforeClose(() -> observers.close());
@@ -87,14 +87,14 @@ final class FaultTestCluster implements ObservedCluster {
     return ResourceUsage.of(this);
   }
 
-  /** The shared cluster; starts it if none is running. */
+  /** The full cluster that most fault tests share; starts it if none is running. */
   static synchronized FaultTestCluster shared() {
     if (shared == null || !shared.cluster.isOpen()) {
       if (failed) {
         throw new IllegalStateException("The full local cluster did not start before.");
       }
       failed = true;
-      shared = new FaultTestCluster();
+      shared = new FaultTestCluster(TestCluster.sharedFull());
       failed = false;
     }
     return shared;
@@ -129,7 +129,7 @@ final class FaultTestCluster implements ObservedCluster {
     }
   }
 
-  /** Starts the cluster again after all its processes have ended. Addresses may change. */
+  /** Starts a full cluster again after all its processes have ended. Addresses may change. */
   void restart() {
     observers.close();
     var up = cluster.trainyard("up", "--full", "--detach");
@@ -169,6 +169,10 @@ final class FaultTestCluster implements ObservedCluster {
 
   BlobStore blobs() {
     return new BlobStore(observers.cassandra(), Clock.systemUTC(), new SimpleMeterRegistry());
+  }
+
+  EmbeddingRows embeddings() {
+    return new EmbeddingRows(observers.cassandra().driver());
   }
 
   /** A task of about one second per epoch. */
