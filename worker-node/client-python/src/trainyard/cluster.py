@@ -1,18 +1,20 @@
 """The connection to a cluster."""
 
+import warnings
 from collections.abc import Mapping
 from typing import Any
 
 import pandas as pd
 
 from . import frames, local, uploads
-from .errors import TrainyardError
+from .errors import RunFailedError, TrainyardError
 from .model import Model
 from .rest import Json, Rest, camel_case, path
 from .run import Run
 from .search import Search
 
 _PAGE = 500
+_WITHOUT_DOWNLOAD = ("CHOSE_WITHOUT_WEIGHTS", "CHOSE_STORED_ENCODER")
 
 
 def connect(
@@ -59,6 +61,13 @@ class Cluster:
         cluster chooses.
         """
         model, request = self._request(data, settings)
+        try:
+            return self._submit(model, request).wait(progress=progress)
+        except RunFailedError as failure:
+            chosen = model == "auto" and "encoder" not in request
+            if not (failure.code == "WEIGHTS_UNAVAILABLE" and chosen and self._falls_back(request)):
+                raise
+            warnings.warn(f"{failure.detail} A run with a weaker model follows.", stacklevel=2)
         return self._submit(model, request).wait(progress=progress)
 
     def submit(self, data: uploads.Data | None = None, **settings: Any) -> Run:
@@ -117,6 +126,12 @@ class Cluster:
             raise TrainyardError("INVALID_REQUEST", sentence)
         model = given.pop("model", "auto")
         return model, {camel_case(name): value for name, value in given.items()}
+
+    def _falls_back(self, request: Json) -> bool:
+        """Behind a firewall that drops requests, only a failed download shows that it must."""
+        defaults = self._rest.get(path("datasets", request["dataset"], "defaults"))
+        reasons = defaults["recommended"]["choice"]["codedReasons"]
+        return any(reason["code"] in _WITHOUT_DOWNLOAD for reason in reasons)
 
     def _submit(self, model: str, request: Json) -> Run:
         return Run(self._rest, self._rest.create(f"/send_task/{model}", request)["runId"])
