@@ -5,14 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.acceptance.ShellCommand.Result;
 import io.trainyard.contract.encoder.Encoder;
-import java.awt.Color;
-import java.awt.Graphics2D;
-import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Random;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,20 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PretrainedIT {
   private final TestCluster cluster = TestCluster.shared();
-  private final Random random = new Random(11);
+  private final DrawnShapes drawn = new DrawnShapes();
 
   @TempDir Path folder;
 
   @Test
   void aFolderOfPicturesIsLearnedAndEncodedOnlyOnce() throws IOException {
     RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
-    Path shapes = folder.resolve("shapes");
-    for (int i = 0; i < 40; i++) {
-      boolean round = i % 2 == 0;
-      draw(
-          Files.createDirectories(shapes.resolve(round ? "disc" : "square")).resolve(i + ".png"),
-          round);
-    }
+    Path shapes = drawn.folder(folder.resolve("shapes"));
 
     String first = succeed("train", shapes.toString(), "--name", "shapes-first").out();
     Result second = succeed("train", shapes.toString(), "--json");
@@ -45,9 +33,9 @@ class PretrainedIT {
             "Encoding 40 items takes about",
             "MLP+dinov2-small on shapes");
     assertThat(succeed("show", "shapes-first").out()).contains("Chose the pretrained encoder");
-    assertThat(predicted("shapes-first", draw(folder.resolve("a.png"), true).toString()))
+    assertThat(predicted("shapes-first", drawn.draw(folder.resolve("a.png"), true).toString()))
         .isEqualTo("disc");
-    assertThat(predicted("shapes-first", draw(folder.resolve("b.png"), false).toString()))
+    assertThat(predicted("shapes-first", drawn.draw(folder.resolve("b.png"), false).toString()))
         .isEqualTo("square");
     assertThat(second.out())
         .contains("\"status\":\"present\"")
@@ -79,21 +67,5 @@ class PretrainedIT {
 
   private String predicted(String run, String item) {
     return succeed("predict", run, item, "--json").lastJson().findValue("label").asText();
-  }
-
-  /** A shape of any colour and size, anywhere on a picture that is not square. */
-  private Path draw(Path file, boolean round) throws IOException {
-    BufferedImage image = new BufferedImage(240, 180, BufferedImage.TYPE_INT_RGB);
-    Graphics2D pen = image.createGraphics();
-    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.2f, 0.95f));
-    pen.fillRect(0, 0, 240, 180);
-    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.9f, 0.6f));
-    int size = 70 + random.nextInt(50);
-    int corner = round ? size : 0;
-    pen.fillRoundRect(
-        10 + random.nextInt(100), 10 + random.nextInt(40), size, size, corner, corner);
-    pen.dispose();
-    ImageIO.write(image, "png", file.toFile());
-    return file;
   }
 }

@@ -4,7 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trainyard.acceptance.ShellCommand.Result;
+import io.trainyard.contract.download.Download;
+import io.trainyard.contract.download.DownloadException;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.WeightsFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** The published weights of encoders, which a test cluster has to download. */
 public final class RealWeights {
@@ -19,6 +27,25 @@ public final class RealWeights {
       assertThat(fetched.exitCode()).as(fetched.err()).isZero();
     }
     return fetched.exitCode() == 0;
+  }
+
+  /** The bytes of a file, for a hub of the test's own. Skips the test if they cannot be had. */
+  static byte[] download(WeightsFile file, Path folder) throws IOException, InterruptedException {
+    String hub = System.getenv().getOrDefault("HF_ENDPOINT", WeightsFile.USUAL_HUB);
+    URI address = Downloader.address(file.address(hub, file.revision()));
+    Path target = folder.resolve(file.sha256());
+    try {
+      // The master checks the hash.
+      new Downloader(System.getenv())
+          .fetch(
+              new Download(address, target, file.bytes(), file.bytes(), part -> true),
+              (bytes, of) -> {});
+    } catch (DownloadException e) {
+      assumeTrue(
+          System.getenv(REQUIRED) != null, "The test needs " + address + ", but " + e.getMessage());
+      throw e;
+    }
+    return Files.readAllBytes(target);
   }
 
   /** Skips the test if they cannot be had. */

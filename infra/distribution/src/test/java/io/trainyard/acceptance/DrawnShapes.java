@@ -1,0 +1,41 @@
+package io.trainyard.acceptance;
+
+import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import javax.imageio.ImageIO;
+
+/** Colour pictures of discs and squares, which Trainyard takes for photos. */
+final class DrawnShapes {
+  private final Random random = new Random(11);
+
+  /** Writes 40 pictures: disc/0.png, square/1.png, and so on. */
+  Path folder(Path shapes) throws IOException {
+    for (int i = 0; i < 40; i++) {
+      boolean round = i % 2 == 0;
+      Path ofClass = Files.createDirectories(shapes.resolve(round ? "disc" : "square"));
+      draw(ofClass.resolve(i + ".png"), round);
+    }
+    return shapes;
+  }
+
+  /** A shape of any colour and size, anywhere on a picture that is not square. */
+  Path draw(Path file, boolean round) throws IOException {
+    BufferedImage image = new BufferedImage(240, 180, BufferedImage.TYPE_INT_RGB);
+    Graphics2D pen = image.createGraphics();
+    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.2f, 0.95f));
+    pen.fillRect(0, 0, 240, 180);
+    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.9f, 0.6f));
+    int size = 70 + random.nextInt(50);
+    int corner = round ? size : 0;
+    pen.fillRoundRect(
+        10 + random.nextInt(100), 10 + random.nextInt(40), size, size, corner, corner);
+    pen.dispose();
+    ImageIO.write(image, "png", file.toFile());
+    return file;
+  }
+}
