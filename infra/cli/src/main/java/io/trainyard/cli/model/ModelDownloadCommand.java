@@ -16,11 +16,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard model download}: downloads a model and checks it against its hash. */
+/** {@code trainyard model download}: downloads a model and checks that it is complete. */
 @Command(
     name = "download",
     mixinStandardHelpOptions = true,
-    description = "Download the file of a model, with its encoder, and verify its checksum.",
+    description =
+        "Download the file of a model, with its encoder and without items of its dataset, and verify its checksums.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  trainyard model download last",
@@ -40,6 +41,12 @@ public final class ModelDownloadCommand extends ClusterCommand {
   @Option(names = "--force", description = "Replace the file if it exists.")
   private boolean force;
 
+  @Option(
+      names = "--stored",
+      description =
+          "Save the stored file, whose SHA-256 is the model's id. It lacks the encoder, and can contain cells of the dataset.")
+  private boolean stored;
+
   public ModelDownloadCommand(CommandContext context) {
     super(context);
   }
@@ -50,7 +57,11 @@ public final class ModelDownloadCommand extends ClusterCommand {
     ModelView view = ModelLookup.find(client, model);
     Path target = output == null ? Path.of(fileName(view)) : output;
     NewFileCheck.check(target, force);
-    client.models().downloadWithEncoder(view.id(), target, TransferProgress.NONE);
+    if (stored) {
+      client.models().download(view.id(), target, TransferProgress.NONE);
+    } else {
+      client.models().downloadWithEncoder(view.id(), target, TransferProgress.NONE);
+    }
     String text =
         "Model %s was saved as %s (%s)."
             .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));

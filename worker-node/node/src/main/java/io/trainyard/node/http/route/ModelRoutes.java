@@ -157,9 +157,8 @@ public final class ModelRoutes {
         routing,
         (out, response) -> {
           ModelView model = models.find(reference);
-          // The same program always makes the same file from a model and its threshold. Files with
-          // the
-          // tag "onnx" have a real text as their example.
+          // The same program always makes the same file from a model and its threshold.
+          // Cached files with the tag "onnx" have a real text as their example.
           String threshold = model.threshold() == null ? "" : "-" + model.threshold();
           String tag = "\"" + model.id() + threshold + "-onnx2-" + version + "\"";
           if (options.knows(tag)) {
