@@ -1,10 +1,12 @@
 package io.trainyard.contract.download;
 
 import io.trainyard.contract.download.DownloadException.Kind;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.cert.CertificateException;
@@ -75,12 +77,16 @@ final class Connections {
                 + " SSL_CERT_FILE to the file with its certificate)",
             failure);
       }
-      if (String.valueOf(cause.getMessage()).contains("Tunnel failed")) {
+      if (String.valueOf(cause.getMessage()).matches("(?s).*Tunnel failed\\D*4\\d\\d.*")) {
         return DownloadException.unreachable(
             Kind.TEMPORARY, server + " refuses the connection", failure);
       }
+      if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
+        return DownloadException.unreachable(
+            Kind.TEMPORARY, server + " cannot be reached", failure);
+      }
     }
-    return DownloadException.unreachable(Kind.TEMPORARY, server + " cannot be reached", failure);
+    return DownloadException.cutOff(server + " ends the connection without an answer", failure);
   }
 
   private synchronized HttpClient client(Optional<HttpProxy> proxy) throws DownloadException {

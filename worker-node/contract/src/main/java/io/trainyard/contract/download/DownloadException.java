@@ -23,6 +23,8 @@ public final class DownloadException extends IOException {
   public enum Server {
     /** No connection was made, or something else answered in its place. */
     UNREACHABLE,
+    /** The connection ended without an answer: for a moment, or because a firewall ends each. */
+    CUT_OFF,
     /** Its answer did not begin in time. */
     SILENT,
     /** It has answered that it cannot send the file now. */
@@ -53,6 +55,10 @@ public final class DownloadException extends IOException {
 
   static DownloadException unreachable(Kind kind, String message, @Nullable Throwable cause) {
     return new DownloadException(kind, Server.UNREACHABLE, Duration.ZERO, message, cause);
+  }
+
+  static DownloadException cutOff(String message, Throwable cause) {
+    return new DownloadException(Kind.TEMPORARY, Server.CUT_OFF, Duration.ZERO, message, cause);
   }
 
   static DownloadException silent(String message, Throwable cause) {

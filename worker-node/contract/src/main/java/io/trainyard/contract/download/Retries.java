@@ -44,7 +44,8 @@ final class Retries {
    * @throws DownloadException if no try follows
    */
   Duration pauseAfter(DownloadException failure, long bytes) throws DownloadException {
-    boolean unreachable = failure.server() == Server.UNREACHABLE;
+    boolean unreachable =
+        failure.server() == Server.UNREACHABLE || failure.server() == Server.CUT_OFF;
     contact |= !unreachable;
     // A Wi-Fi that comes back may first show its login page, with a certificate of its own.
     if (failure.kind() != Kind.TEMPORARY && !(unreachable && contact)) {

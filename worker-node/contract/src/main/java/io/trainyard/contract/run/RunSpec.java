@@ -2,6 +2,7 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.encoder.Encoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,16 @@ public record RunSpec(
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
     return new RunSpec(model, dataset, hyperparameters, name, tags, workers, why, predict);
+  }
+
+  /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
+  public RunSpec derivedFrom(RunSpec origin) {
+    boolean weaker = origin.choice != null && origin.choice.missedEncoder().isPresent();
+    return weaker
+            && model == origin.model
+            && Encoder.of(hyperparameters).equals(Encoder.of(origin.hyperparameters))
+        ? withChoice(origin.choice)
+        : this;
   }
 
   /** A copy that records what is predicted. */

@@ -96,6 +96,7 @@ public final class TrialSettingsGenerator {
             search.priority(),
             additional)
         .toSpec(common.model())
+        .derivedFrom(common)
         .withPredict(common.predict());
   }
 

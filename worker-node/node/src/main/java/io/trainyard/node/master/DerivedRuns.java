@@ -76,7 +76,7 @@ final class DerivedRuns {
   NewRun cloneRun(Run parent, CloneRequest changes) {
     ModelType model = changes.modelOr(parent.spec().model());
     TaskRequest request = changes.over(requestOf(parent, model));
-    RunSpec spec = request.toSpec(model);
+    RunSpec spec = request.toSpec(model).derivedFrom(parent.spec());
     return new NewRun(spec, new Lineage(parent.id(), Kind.CLONE), null, request.priority());
   }
 
@@ -90,7 +90,11 @@ final class DerivedRuns {
             nameOf(parent),
             parent.annotations().tags(),
             isTrial(parent) ? null : parent.spec().workers());
-    return new NewRun(spec, new Lineage(parent.id(), kind), startFrom, priorityOf(parent));
+    return new NewRun(
+        spec.derivedFrom(parent.spec()),
+        new Lineage(parent.id(), kind),
+        startFrom,
+        priorityOf(parent));
   }
 
   /** Leaves out hyperparameters that the model type of the new run does not have. */

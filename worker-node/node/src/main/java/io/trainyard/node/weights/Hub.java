@@ -18,7 +18,7 @@ public final class Hub {
           + " fetch --from`";
 
   private static final String BUSY_ADVICE =
-      "try again later; with an access token in HF_TOKEN, the hub allows more downloads";
+      "try again later, or restart the cluster with an access token in HF_TOKEN";
 
   private static final String SLOW_ADVICE = "try again; the download resumes where it stopped";
 
@@ -45,6 +45,7 @@ public final class Hub {
     Download.Check check = part -> WeightsFolder.matches(file, part);
     request(
         file,
+        Obstacle.NO_WAY,
         address ->
             downloader
                 .withToken(address, token)
@@ -56,6 +57,7 @@ public final class Hub {
     long deadline = System.nanoTime() + PROBE_LIMIT.toNanos();
     request(
         file,
+        Obstacle.NO_ANSWER,
         address ->
             downloader
                 .withToken(address, token)
@@ -67,7 +69,11 @@ public final class Hub {
     void send(URI address) throws DownloadException, InterruptedException;
   }
 
-  private void request(WeightsFile file, Request request)
+  /**
+   * @param ifCutOff what connections that end without an answer mean: one tells nothing, but a
+   *     whole download of them does
+   */
+  private void request(WeightsFile file, Obstacle ifCutOff, Request request)
       throws WeightsUnavailableException, InterruptedException {
     URI pinned = address(file, file.revision());
     try {
@@ -81,17 +87,19 @@ public final class Hub {
         request.send(address(file, "main"));
       }
     } catch (DownloadException e) {
-      throw unavailable(pinned, e);
+      throw unavailable(pinned, e, ifCutOff);
     }
   }
 
-  private static WeightsUnavailableException unavailable(URI address, DownloadException e) {
+  private static WeightsUnavailableException unavailable(
+      URI address, DownloadException e, Obstacle ifCutOff) {
     if (e.kind() == DownloadException.Kind.DISK) {
       return new WeightsUnavailableException(e.getMessage(), WeightsFinder.DISK_ADVICE, e);
     }
     String why = "the master tried " + address.getHost() + ", but " + e.getMessage();
     return switch (e.server()) {
       case UNREACHABLE -> new WeightsUnavailableException(Obstacle.NO_WAY, why, ADVICE, e);
+      case CUT_OFF -> new WeightsUnavailableException(ifCutOff, why, ADVICE, e);
       case SILENT -> new WeightsUnavailableException(Obstacle.NO_ANSWER, why, ADVICE, e);
       case BUSY -> new WeightsUnavailableException(why, BUSY_ADVICE, e);
       case ANSWERED ->

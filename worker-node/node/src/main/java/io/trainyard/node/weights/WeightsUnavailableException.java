@@ -11,7 +11,7 @@ final class WeightsUnavailableException extends Exception {
   enum Obstacle {
     /** This computer clearly cannot get the files from the hub. */
     NO_WAY,
-    /** The hub is slow, or a firewall drops the request. */
+    /** The hub is slow, or interrupted, or a firewall drops the request. */
     NO_ANSWER,
     /** The hub is busy, or this computer has a trouble of its own. */
     OTHER

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
@@ -22,11 +24,14 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchMethod;
+import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.node.choice.FakeMeans;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
@@ -90,6 +95,36 @@ class DerivedRunsTest {
       assertThat(run.spec().workers()).isNull();
       assertThat(run.submission().trial()).isNull();
     }
+  }
+
+  @Test
+  void whatFollowsFromAWeakerModelKeepsTheReason() {
+    CodedReason offline =
+        CodedReason.of(ReasonCode.CHOSE_WITHOUT_WEIGHTS, "MLP", "No way.", "minilm");
+    RunSpec weaker = RunScenario.spec().withChoice(new ModelChoice("Offline.", List.of(offline)));
+    SearchSpec search = SearchScenario.spec(SearchMethod.RANDOM, 1);
+    new SearchScenario(scenario)
+        .submitted(
+            new SearchSpec(
+                search.method(),
+                search.space(),
+                search.runs(),
+                search.minutes(),
+                search.run().withChoice(weaker.choice()),
+                search.datasetId(),
+                search.priority()))
+        .runningTrial()
+        .succeeded(1, 0.9);
+
+    for (Run run :
+        List.of(
+            scenario.run("t1"),
+            submissions.retry("t1", "k"),
+            submissions.continueRun("t1", new ContinueRequest(1), null),
+            submissions.cloneRun("t1", CloneRequest.SAME, null))) {
+      assertThat(run.spec().choice()).isEqualTo(weaker.choice());
+    }
+    assertThat(TaskRequest.DEFAULTS.toSpec(ModelType.LSTM).derivedFrom(weaker).choice()).isNull();
   }
 
   @Test

@@ -147,6 +147,13 @@ class WeightsServiceTest {
   }
 
   @Test
+  void aHubThatEndsConnectionsForAWhileIsAWay() {
+    hub.answers(exchange -> exchange.connection().close());
+
+    assertThat(service.whyUnavailable(ENCODER)).isEmpty();
+  }
+
+  @Test
   void aPartShowsThatALostNetworkMayComeBack() throws Exception {
     Thread download = stalledDownload();
     download.interrupt();
