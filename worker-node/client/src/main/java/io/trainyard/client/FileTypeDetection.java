@@ -63,7 +63,11 @@ final class FileTypeDetection {
     if (names.stream().anyMatch(FileTypeDetection::hasPictureName)) {
       return false;
     }
-    if (hasParquetParts(names)) {
+    if (hasParquetParts(names)
+        && names.stream()
+            .noneMatch(
+                name ->
+                    hasTableName(name) && !hasTextName(name) && !PARQUET.matcher(name).find())) {
       return true;
     }
     if (hasFoldersOfTexts(names) || hasRecordings(names)) {
@@ -83,13 +87,12 @@ final class FileTypeDetection {
         && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
   }
 
-  /** Whether the only data are Parquet files. The master finds out whether they are one table. */
+  /** Whether the data are Parquet files. The master finds out whether they are one table. */
   static boolean hasParquetParts(List<String> names) {
     List<String> others = names.stream().filter(PARQUET.asPredicate().negate()).toList();
     return others.size() < names.size()
         && !hasFoldersOfTexts(others)
-        && others.stream()
-            .noneMatch(name -> hasPictureName(name) || (hasTableName(name) && !hasTextName(name)));
+        && others.stream().noneMatch(FileTypeDetection::hasPictureName);
   }
 
   /** More tables than there are splits, or a pair such as ECG_TRAIN.tsv and ECG_TEST.tsv. */

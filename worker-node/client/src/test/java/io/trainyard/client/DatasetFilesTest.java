@@ -124,6 +124,8 @@ class DatasetFilesTest {
     Path zip = zip("parts.zip", "y=1/part-0.parquet", "y=2/part-0.parquet", "_SUCCESS");
     Path parts = folder.resolve("parts");
     Files.createFile(Files.createDirectories(parts.resolve("y=1")).resolve("part-0.parquet"));
+    // The master names such a second table, which says more than "contains no pictures".
+    Files.createFile(parts.resolve("answers.csv"));
     Files.createFile(parts.resolve("README.txt"));
 
     assertThat(DatasetFiles.of("a", zip, null).content()).isInstanceOf(Content.Table.class);

@@ -60,7 +60,8 @@ public final class NewRecordings {
   public void read(DatasetFile file, List<String> classes, Path folder, Receiver receiver)
       throws IOException {
     try (TrackFile tracks =
-        TrackFile.open(file, Reading.of(UploadOptions.NONE, folder, model, classes))) {
+        TrackFile.open(
+            file, Reading.of(UploadOptions.NONE, folder, model, classes), model.source())) {
       tracks.read(
           new TrackSink() {
             @Override

@@ -12,6 +12,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.EpochDetection;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.TableLayout;
 import java.util.ArrayList;
@@ -109,8 +110,18 @@ final class RoleDetection {
         person,
         ids.stream().filter(id -> wide || askedId.isPresent() || head.repeats(id)).toList(),
         times,
-        values.stream().filter(column -> wide || !TableHead.isEmpty(column)).toList(),
+        values.stream().filter(column -> wide || isChannel(column)).toList(),
         free.values().stream().map(TableColumn::name).toList());
+  }
+
+  /** Times since 1970 are dates, but a stored model may have them as a channel. */
+  private boolean isChannel(TableColumn column) {
+    boolean open =
+        reading.model() == null
+            && Stream.of(column.name(), String.valueOf(column.index() + 1))
+                .noneMatch(options.columnUses()::containsKey);
+    return !TableHead.isEmpty(column)
+        && !(open && EpochDetection.isClear(column.name(), column.profile()));
   }
 
   private static boolean hasValues(TableColumn column) {

@@ -61,7 +61,7 @@ public final class SeriesDatasetReader {
       HoldOut holdOut)
       throws IOException {
     Reading reading = Reading.of(options, folder, null, List.of());
-    try (TrackFile tracks = TrackFile.open(file, reading)) {
+    try (TrackFile tracks = TrackFile.open(file, reading, null)) {
       Survey first = survey(tracks, options);
       List<String> sensors = first.sensors().common();
       if (first.foundNoSensor() && options.series().joinFiles() == null) {
@@ -121,7 +121,7 @@ public final class SeriesDatasetReader {
       SeriesDatasetReader reader = new SeriesDatasetReader(staging, plan);
       tracks.read(reader.recordings);
       if (test.isPresent()) {
-        try (TrackFile others = TrackFile.open(test.get(), tested)) {
+        try (TrackFile others = TrackFile.open(test.get(), tested, plan.source())) {
           others.read(reader.recordings);
         }
       }

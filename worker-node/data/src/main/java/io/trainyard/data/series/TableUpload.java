@@ -45,7 +45,7 @@ public record TableUpload(
       sensors.get().close();
       return true;
     }
-    Optional<TableArchive> archive = TableArchive.open(file, List.of());
+    Optional<TableArchive> archive = TableArchive.open(file, List.of(), false);
     if (archive.isEmpty()) {
       return options.series().wantsSeries();
     }

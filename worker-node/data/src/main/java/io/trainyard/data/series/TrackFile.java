@@ -1,5 +1,6 @@
 package io.trainyard.data.series;
 
+import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.data.picture.folder.SensorArchive;
 import io.trainyard.data.picture.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
@@ -10,13 +11,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A file of recordings in any form, which can be read several times. Not thread-safe. */
 sealed interface TrackFile extends Closeable
     permits TsFile, TableTracks, ArchiveTracks, SensorTracks {
   void read(TrackSink sink) throws IOException;
 
-  static TrackFile open(DatasetFile file, Reading reading) throws IOException {
+  /** The source is that of the training data; null if the file is the training data. */
+  static TrackFile open(DatasetFile file, Reading reading, @Nullable SeriesSource trained)
+      throws IOException {
     Optional<SensorArchive> sensors =
         reading.mayJoin() || !reading.sensors().isEmpty()
             ? SensorArchive.open(file, reading.folder(), reading.options(), reading.sensors())
@@ -24,7 +28,11 @@ sealed interface TrackFile extends Closeable
     if (sensors.isPresent()) {
       return new SensorTracks(sensors.get(), reading);
     }
-    Optional<TableArchive> archive = TableArchive.open(file, reading.classes());
+    // Files that were cut into windows have the form LOG, but their folders gave the labels.
+    boolean apart =
+        trained != null
+            && (trained.form() == SeriesSource.Form.FILES || trained.labelColumn() == null);
+    Optional<TableArchive> archive = TableArchive.open(file, reading.classes(), apart);
     return archive.isPresent() ? new ArchiveTracks(archive.get(), reading) : single(file, reading);
   }
 

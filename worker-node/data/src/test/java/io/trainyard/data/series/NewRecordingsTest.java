@@ -8,9 +8,12 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewRecordingsTest extends SeriesFixture {
   private List<Found> predict(ParsedDataset trained, DatasetFile file) throws IOException {
@@ -51,6 +54,37 @@ class NewRecordingsTest extends SeriesFixture {
           .as(file.name())
           .isEqualTo(item(trained, 3));
     }
+  }
+
+  /** The names route the files; their format is told by the content. */
+  @ParameterizedTest
+  @ValueSource(strings = {"as=series", "window=20"})
+  void filesNamedLikePartsStayRecordingsIfThoseOfTheTrainingWere(String option) throws IOException {
+    Map<String, String> files = new HashMap<>();
+    for (int r = 0; r < 12; r++) {
+      files.put(label(r) + "/part-" + r + ".parquet", "time,x,y\n" + steps("", r, 40, ""));
+    }
+    String table = "time,x,y\n" + steps("", 3, 20, "");
+
+    assertThat(
+            predict(
+                read(zip(files), option),
+                zip(Map.of("part-1.parquet", table, "part-2.parquet", table))))
+        .extracting(Found::name)
+        .containsExactly("part-1.parquet", "part-2.parquet");
+  }
+
+  @Test
+  void timesSince1970AreAChannelOnlyOfAModelThatHasIt() throws IOException {
+    String log =
+        "time,x,created_at,activity\n"
+            + lines(
+                3000,
+                t -> t * 20 + "," + (t + 0.5) + "," + (1704067200000L + t) + "," + label(t / 100));
+    ParsedDataset with = read(log, "window=40", "columnUses={\"created_at\":\"NUMBER\"}");
+
+    assertThat(preparation(read(log, "window=40")).channelNames()).containsExactly("x");
+    assertThat(predict(with, file("new.csv", log)).get(0).item().get()).hasSize(2 * 40);
   }
 
   @Test

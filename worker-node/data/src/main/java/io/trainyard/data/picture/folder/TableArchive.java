@@ -69,16 +69,17 @@ public final class TableArchive implements Closeable {
    * Opens an archive; empty if the file is none, or has fewer than two tables.
    *
    * @param knownClasses the classes of the training data, if these are other recordings
+   * @param apart whether the Parquet parts of one table count as several tables
    */
-  public static Optional<TableArchive> open(DatasetFile file, Collection<String> knownClasses)
-      throws IOException {
+  public static Optional<TableArchive> open(
+      DatasetFile file, Collection<String> knownClasses, boolean apart) throws IOException {
     if (!isZip(file)) {
       return Optional.empty();
     }
     TableArchive archive = new TableArchive(UntrustedZipFile.open(file), knownClasses);
     boolean kept = false;
     try {
-      kept = archive.list();
+      kept = archive.list(apart);
       return kept ? Optional.of(archive) : Optional.empty();
     } finally {
       if (!kept) {
@@ -99,7 +100,7 @@ public final class TableArchive implements Closeable {
     return ENDINGS.contains(path.ending());
   }
 
-  private boolean list() throws IOException {
+  private boolean list(boolean apart) throws IOException {
     zip.forEach(
         (path, entry) -> {
           pictures |= path.hasEnding() && path.isPicture();
@@ -110,19 +111,12 @@ public final class TableArchive implements Closeable {
           }
         });
     tables.sort(Comparator.comparing(table -> table.path().whole()));
-    return tables.size() > 1 && !areParquet(PartPath::hasNameOfPart);
-  }
-
-  /** Whether the tables, apart from files such as README.txt, are Parquet files of this kind. */
-  private boolean areParquet(Predicate<PartPath> kind) {
-    return PartPath.areAll(tables.stream().map(table -> table.path().whole()), kind);
+    return tables.size() > 1
+        && (apart || !PartPath.areOneTable(tables.stream().map(table -> table.path().whole())));
   }
 
   /** Whether the names of the files show that they are recordings, and no texts or pictures. */
   public boolean looksLikeRecordings() {
-    if (areParquet(PartPath::isInPartition)) {
-      return false;
-    }
     if (tables.stream().anyMatch(table -> table.format() == 0 || !table.pair().isEmpty())) {
       return !pictures || tables.stream().anyMatch(table -> table.format() == 0);
     }

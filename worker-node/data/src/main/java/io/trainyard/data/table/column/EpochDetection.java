@@ -5,7 +5,7 @@ import io.trainyard.data.table.cell.ValueText;
 import java.util.regex.Pattern;
 
 /** Tells times since 1970, as pandas writes them to JSON, from ids, amounts and durations. */
-final class EpochDetection {
+public final class EpochDetection {
   /** The years 1980 to 2099, in seconds. */
   private static final double FIRST = 315_532_800;
 
@@ -32,7 +32,7 @@ final class EpochDetection {
   private EpochDetection() {}
 
   /** Whether both the name and the numbers of a column show such times. */
-  static boolean isClear(String name, ColumnProfile profile) {
+  public static boolean isClear(String name, ColumnProfile profile) {
     if (!profile.areMost(profile.numbers().count()) || !fits(profile)) {
       return false;
     }

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +16,9 @@ import java.util.stream.Stream;
 public record PartPath(List<String> folders, String file) {
   private static final Pattern PARQUET = Pattern.compile("(?is).*\\.(parquet|parq|pq)");
 
-  /** How Spark, Dask and pyarrow call parts. */
-  private static final Pattern WRITERS_NAME = Pattern.compile("part[-.]\\d|\\p{XDigit}{32}");
+  /** How Spark, Dask, DuckDB and pyarrow call parts. */
+  private static final Pattern WRITERS_NAME =
+      Pattern.compile("part[-.]\\d|(data_|\\p{XDigit}{32}-)\\d+\\.");
 
   private static final Pattern SPLIT =
       Pattern.compile("(?<![a-z])(train|test|val|dev)(ing|id|idation)?(?![a-z])");
@@ -31,14 +31,15 @@ public record PartPath(List<String> folders, String file) {
     return new PartPath(names.subList(0, names.size() - 1), names.get(names.size() - 1));
   }
 
-  /** Whether there are tables among the paths, and all of them are parts of this kind. */
-  public static boolean areAll(Stream<String> tables, Predicate<PartPath> kind) {
+  /** Whether a program wrote these tables, apart from a README.txt, as the parts of one. */
+  public static boolean areOneTable(Stream<String> tables) {
     List<PartPath> paths =
         tables
             .map(PartPath::of)
             .filter(path -> !path.isIgnored() && !path.file.endsWith(".txt"))
             .toList();
-    return !paths.isEmpty() && paths.stream().allMatch(kind.and(PartPath::isPart));
+    return paths.stream().allMatch(path -> path.isPart() && path.hasNameOfPart())
+        && paths.stream().map(PartPath::table).distinct().count() == 1;
   }
 
   /** Whether it is a file such as _SUCCESS or _temporary/0.parquet, or one that a system added. */
@@ -56,14 +57,9 @@ public record PartPath(List<String> folders, String file) {
     return !isIgnored() && PARQUET.matcher(file).matches();
   }
 
-  public boolean isInPartition() {
-    return !folders.isEmpty() && isPartition(folders.get(folders.size() - 1));
-  }
-
-  /** Whether a program named it as a part, so that it is no recording of its own. */
-  public boolean hasNameOfPart() {
+  private boolean hasNameOfPart() {
     return WRITERS_NAME.matcher(file).lookingAt()
-        || (isInPartition() && file.matches("(data_\\d+|0+)\\.parquet"));
+        || (!folders.isEmpty() && isPartition(folders.get(folders.size() - 1)));
   }
 
   private static boolean isPartition(String folder) {

@@ -117,21 +117,27 @@ class ParquetPartsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "y=1/a.parquet y=1/b.parquet y=2/a.parquet y=2/b.parquet, table",
-    "a/part-0.parquet a/part-1.parquet b/part-0.parquet b/part-1.parquet, table",
+    "y=1/a.parquet y=1/b.parquet y=2/a.parquet y=2/b.parquet, parts",
+    "activity=walk/data.parquet activity=run/data.parquet README.txt, parts",
+    "data_0.parquet data_1.parquet, parts",
+    "0123456789abcdef0123456789abcdef-0.parquet 0123456789abcdef0123456789abcdef-1.parquet, parts",
+    "0123456789abcdef0123456789abcdef.parquet f123456789abcdef0123456789abcdef.parquet, table",
     "jan.parquet feb.parquet README.md, table",
+    "a/part-0.parquet a/part-1.parquet b/part-0.parquet b/part-1.parquet, recordings",
     "walk/1.parquet walk/2.parquet run/1.parquet run/2.parquet, recordings",
     "cat/1.png dog/1.png sizes.parquet, other",
   })
   void tellsPartsFromRecordingsAndPictures(String paths, String kind) throws IOException {
     DatasetFile zip = zipOf(paths);
-    Optional<TableArchive> archive = TableArchive.open(zip, List.of());
+    Optional<TableArchive> archive = TableArchive.open(zip, List.of(), false);
     boolean recordings = archive.filter(TableArchive::looksLikeRecordings).isPresent();
     if (archive.isPresent()) {
       archive.get().close();
     }
 
-    assertThat(recordings ? "recordings" : ParquetParts.areIn(zip) ? "table" : "other")
+    // Parts stay one table even where recordings are asked for.
+    String table = archive.isEmpty() ? "parts" : "table";
+    assertThat(recordings ? "recordings" : ParquetParts.areIn(zip) ? table : "other")
         .isEqualTo(kind);
   }
 
