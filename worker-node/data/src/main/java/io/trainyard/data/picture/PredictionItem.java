@@ -1,12 +1,14 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.DecodedPicture;
+import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
@@ -43,6 +45,15 @@ public record PredictionItem(byte[] item, PictureUse use) {
     return drawing
         ? DrawingItemConverter.prepare(picture, shape, invert, fit)
         : prepare(picture, shape, used, invert == Invert.YES);
+  }
+
+  /** Turns HEIC or AVIF into JPEG or PNG with an installed program, which can take long. */
+  public static byte[] convertHeif(byte[] file) {
+    try {
+      return HeifPictures.convert(file, HeifConverter.INSTALLED);
+    } catch (UnreadablePictureException e) {
+      throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   private static DecodedPicture decode(byte[] file, PicturePreparation preparation) {

@@ -149,8 +149,7 @@ record NodeRouter(
             new Reports(
                 master.runs(), master.datasets(), master.models(), master.assessments(), version))
         .addTo(handlers, executors.predictions());
-    new AssessmentRoutes(master.assessments(), master.predictor())
-        .addTo(handlers, executors.predictions());
+    new AssessmentRoutes(master.assessments(), master.predictor()).addTo(handlers, executors);
     Map<String, String> kafkaLogin =
         config.kafka().configFile().map(KafkaClientProperties::values).orElse(Map.of());
     new ClusterRoutes(master, kafka, kafkaLogin).addTo(handlers, executors);

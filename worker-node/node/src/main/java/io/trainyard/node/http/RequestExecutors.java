@@ -1,6 +1,7 @@
 package io.trainyard.node.http;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.heif.HeifFile;
 
 /**
  * One executor for each kind of request, by duration, so that slow requests do not delay fast ones.
@@ -13,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
  * @param rows predictions with a small JSON body. Many can wait, so that none is refused while a
  *     model is loaded
  * @param batches predictions for many items
+ * @param conversions predictions for a HEIC or AVIF file, which wait for another program
  */
 public record RequestExecutors(
     RequestExecutor shortCalls,
@@ -21,7 +23,8 @@ public record RequestExecutors(
     RequestExecutor transfers,
     RequestExecutor predictions,
     RequestExecutor rows,
-    RequestExecutor batches)
+    RequestExecutor batches,
+    RequestExecutor conversions)
     implements AutoCloseable {
 
   /** The largest body that waits in the long queue. */
@@ -32,7 +35,11 @@ public record RequestExecutors(
     return request.bytes().length <= MAX_ROWS_BYTES
             && request.mediaType().equals("application/json")
         ? rows
-        : predictions;
+        : forLargeItem(request);
+  }
+
+  public RequestExecutor forLargeItem(RouteRequest request) {
+    return HeifFile.matches(request.bytes()) ? conversions : predictions;
   }
 
   static RequestExecutors create(MeterRegistry registry) {
@@ -43,7 +50,8 @@ public record RequestExecutors(
         new RequestExecutor("transfers", 4, 8, registry),
         new RequestExecutor("predictions", 1, 16, registry),
         new RequestExecutor("rows", 8, 256, registry),
-        new RequestExecutor("batches", 4, 8, registry));
+        new RequestExecutor("batches", 4, 8, registry),
+        new RequestExecutor("conversions", 1, 16, registry));
   }
 
   @Override
@@ -55,5 +63,6 @@ public record RequestExecutors(
     predictions.close();
     rows.close();
     batches.close();
+    conversions.close();
   }
 }

@@ -2,16 +2,20 @@ package io.trainyard.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.node.config.Role;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -128,6 +132,21 @@ class SingleItemPredictRoutesTest {
     assertThat(node.receivedRequests())
         .containsExactly(
             "predict production 5 bytes AUTO AUTO", "predict production 7 bytes NO WHOLE");
+  }
+
+  @Test
+  void aHeicFileDoesNotTakeTheThreadOfOtherPictures() throws Exception {
+    Set<String> threads = ConcurrentHashMap.newKeySet();
+    node.fakeBackend.otherAnswer =
+        () -> {
+          threads.add(Thread.currentThread().getName());
+          return FakeBackend.golden(Route.MODEL_PREDICT, Prediction.class);
+        };
+
+    post("image/heic", "....ftypheic".getBytes(StandardCharsets.UTF_8), "");
+    post("image/png", new byte[5], "");
+
+    assertThat(threads).hasSize(2);
   }
 
   @Test

@@ -4,7 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.SimilarPictures;
-import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.service.Assessments;
@@ -20,12 +20,12 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** An answer can have megabytes of pictures, so the executor should make one at a time. */
-  public void addTo(RouteHandlers handlers, RequestExecutor executor) {
+  public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
-        Route.MODEL_ASSESSMENT, executor, Set.of(), 0, TIMEOUT, this::assessment);
+        Route.MODEL_ASSESSMENT, executors.predictions(), Set.of(), 0, TIMEOUT, this::assessment);
     handlers.onExecutorWithFile(
         Route.MODEL_SIMILAR,
-        executor,
+        executors::forLargeItem,
         SingleItemPredictRoutes.PICTURE_TYPES,
         PictureUse.MAX_FILE_BYTES,
         TIMEOUT,

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.function.Function;
 
@@ -41,6 +42,7 @@ final class ItemEncoders {
     }
     return preparation instanceof TablePreparation table
         ? new TableItemEncoder(table)
-        : new PictureItemEncoder(shape, (PicturePreparation) preparation);
+        : new PictureItemEncoder(
+            shape, (PicturePreparation) preparation, PredictionItem::convertHeif);
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
@@ -11,6 +12,7 @@ import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.node.service.Predictor.Item;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. */
@@ -20,10 +22,16 @@ final class PictureItemEncoder implements ItemEncoder {
   /** A decoded picture can take 100 MB, so only one is decoded at a time. */
   private static final Object DECODING = new Object();
 
+  /** Bounds the memory of converters. It is taken before DECODING, never within it. */
+  private static final Object CONVERTING = new Object();
+
   private final ItemShape shape;
   private final PicturePreparation preparation;
+  private final UnaryOperator<byte[]> heifConversion;
 
-  PictureItemEncoder(ItemShape shape, PicturePreparation preparation) {
+  PictureItemEncoder(
+      ItemShape shape, PicturePreparation preparation, UnaryOperator<byte[]> heifConversion) {
+    this.heifConversion = heifConversion;
     this.shape = shape;
     this.preparation = preparation;
   }
@@ -53,13 +61,21 @@ final class PictureItemEncoder implements ItemEncoder {
 
   private EncodedItem decode(Item.Picture picture) {
     synchronized (DECODING) {
+      byte[] file = picture.file(PictureUse.MAX_STORED_FILE_BYTES);
+      if (!HeifFile.matches(file)) {
+        return decode(file, picture);
+      }
+    }
+    synchronized (CONVERTING) {
+      // It is read again, so that those that wait take no memory.
+      return decode(heifConversion.apply(picture.file(PictureUse.MAX_STORED_FILE_BYTES)), picture);
+    }
+  }
+
+  private EncodedItem decode(byte[] file, Item.Picture picture) {
+    synchronized (DECODING) {
       PredictionItem made =
-          PredictionItem.of(
-              picture.file(PictureUse.MAX_STORED_FILE_BYTES),
-              shape,
-              preparation,
-              picture.invert(),
-              picture.fit());
+          PredictionItem.of(file, shape, preparation, picture.invert(), picture.fit());
       return new EncodedItem(content(made.item()), made.use());
     }
   }
