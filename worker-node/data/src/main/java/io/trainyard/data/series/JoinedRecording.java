@@ -5,9 +5,11 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SeriesSource;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the sensors of a recording, and joins them at the steps of the fastest. */
@@ -15,6 +17,7 @@ final class JoinedRecording {
   private final String name;
   private final Map<String, SensorSignal> signals = new LinkedHashMap<>();
   private @Nullable Fastest fastest;
+  private @Nullable Fastest labelled;
   private long columns;
 
   private record Fastest(Track track, SensorSignal signal) {}
@@ -32,6 +35,14 @@ final class JoinedRecording {
     if (fastest == null || track.length() > fastest.track().length()) {
       fastest = new Fastest(track, signal);
     }
+    if ((!track.label().isEmpty() || track.changesLabel())
+        && (labelled == null || track.length() > labelled.track().length())) {
+      labelled = new Fastest(track, signal);
+    }
+  }
+
+  boolean hasLabels() {
+    return labelled != null;
   }
 
   /** The column of times that the sensors have had so far; null unless it is a single one. */
@@ -44,8 +55,10 @@ final class JoinedRecording {
     return fastest != null && columns * fastest.track().length() > StepRows.MAX_VALUES;
   }
 
-  /** Hands on the recording, or why there is none. */
-  void sendTo(TrackSink sink) throws IOException {
+  /**
+   * Hands on the recording, or why there is none. It gets the given label unless a sensor has one.
+   */
+  void sendTo(TrackSink sink, String otherLabel) throws IOException {
     if (fastest == null || isTooLarge()) {
       String why =
           fastest == null
@@ -67,20 +80,31 @@ final class JoinedRecording {
       values.addAll(List.of(signals.size() > 1 ? signal.at(fastest.signal()) : signal.values()));
     }
     Track track = fastest.track();
+    Track labels = labelled == null ? track : labelled.track();
+    Track.Steps steps = Objects.requireNonNull(track.steps());
     sink.add(
         new Track(
-            place(track.place()),
-            track.label(),
+            place(track.place(), labels.place().source().labelColumn()),
+            labelled == null ? otherLabel : labels.label(),
             channels,
             values.toArray(float[][]::new),
-            track.steps()));
+            new Track.Steps(steps.table(), steps.timeline(), labelsAt(fastest, otherLabel))));
   }
 
-  private Track.Place place(Track.Place own) {
+  private List<String> labelsAt(Fastest steps, String otherLabel) {
+    if (labelled == null) {
+      return Collections.nCopies(steps.track().length(), otherLabel);
+    }
+    List<String> own = Objects.requireNonNull(labelled.track().steps()).labels();
+    // The fastest sensor needs no clock, and alone it may have one that goes back.
+    return labelled.equals(steps) ? own : labelled.signal().labelsAt(steps.signal(), own);
+  }
+
+  private Track.Place place(Track.Place own, @Nullable String labelColumn) {
     SeriesSource source =
         new SeriesSource(
             SeriesSource.Form.FILES,
-            own.source().labelColumn(),
+            labelColumn,
             null,
             own.source().timeColumn(),
             null,

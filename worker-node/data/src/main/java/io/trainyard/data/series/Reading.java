@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.picture.folder.SplitAndClass;
 import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.table.cell.WordIndex;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -55,10 +56,20 @@ record Reading(
   Reading forSensor(List<String> columns, @Nullable String clock) {
     Map<String, String> fields = options.fields();
     fields.remove("columnUses");
+    if (!findsLabelIn(columns)) {
+      fields.remove("label");
+    }
     if (clock != null && columns.contains(clock)) {
       fields.putIfAbsent("timeColumn", clock);
     }
     return new Reading(UploadOptions.of(fields), folder, model, classes, sensors, place, oneOfMany);
+  }
+
+  /** Whether the option label gives the name or the number of one of these columns. */
+  boolean findsLabelIn(List<String> columns) {
+    String label = options.label();
+    return label != null
+        && (label.matches("\\d+") || WordIndex.of(columns).find(label.strip()) >= 0);
   }
 
   /** Whether it is still open if tables are joined. Other recordings follow the training data. */

@@ -2,6 +2,7 @@ package io.trainyard.data.series;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The values of one sensor of a recording.
@@ -50,6 +51,16 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
     double[] shares = new double[length()];
     Arrays.setAll(shares, step -> step / Math.max(1.0, length() - 1));
     return shares;
+  }
+
+  /** The labels of its steps at those of another; empty in a gap. */
+  List<String> labelsAt(SensorSignal fastest, List<String> labels) {
+    float[] numbers = new float[length()];
+    IntStream.range(0, length()).forEach(step -> numbers[step] = step);
+    float[] near = new SensorSignal(channels, new float[][] {numbers}, times).at(fastest)[0];
+    return IntStream.range(0, near.length)
+        .mapToObj(step -> Float.isNaN(near[step]) ? "" : labels.get(Math.round(near[step])))
+        .toList();
   }
 
   /** Its values at the steps of another. A slow one keeps each value until it reports the next. */

@@ -5,18 +5,23 @@ import java.io.IOException;
 import java.util.List;
 
 /** The recordings of an archive that has a table for each of their sensors. */
-record SensorTracks(SensorArchive archive, Reading reading) implements TrackFile {
-  /** The same archive without other sensors. */
-  SensorTracks only(List<String> sensors) {
-    return new SensorTracks(archive, reading.joining(sensors));
+record SensorTracks(SensorArchive archive, Reading reading, boolean classesByName)
+    implements TrackFile {
+  SensorTracks(SensorArchive archive, Reading reading) {
+    this(archive, reading, reading.options().label() == null);
+  }
+
+  /** The same archive without other sensors. With a column of labels, no name is a class. */
+  SensorTracks only(List<String> sensors, boolean labelColumn) {
+    return new SensorTracks(archive, reading.joining(sensors), classesByName && !labelColumn);
   }
 
   @Override
   public void read(TrackSink sink) throws IOException {
-    SensorChannels channels = new SensorChannels(reading);
-    SensorReader reader = new SensorReader(reading, channels, sink);
-    archive.forEach(reading.classes(), reading.options().label() == null, reader);
-    channels.report(sink);
+    SensorReader reader =
+        new SensorReader(reading, new SensorChannels(reading), classesByName, sink);
+    archive.forEach(reading.classes(), reader);
+    reader.report();
   }
 
   @Override

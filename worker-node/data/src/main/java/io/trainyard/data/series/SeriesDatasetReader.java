@@ -70,10 +70,12 @@ public final class SeriesDatasetReader {
         fields.putAll(APART);
         return read(file, test, UploadOptions.of(fields), folder, limits, holdOut);
       }
-      TrackFile chosen = tracks instanceof SensorTracks all ? all.only(sensors) : tracks;
-      // The choice of sensors can change the steps and the names of the channels.
+      TrackFile chosen =
+          tracks instanceof SensorTracks all ? all.only(sensors, first.hasLabelColumn()) : tracks;
+      // The choice of sensors can change the steps and the names of the channels, and a column of
+      // labels the classes.
       Survey survey =
-          sensors.size() == 1 || !first.sensors().rare().isEmpty()
+          sensors.size() == 1 || !first.sensors().rare().isEmpty() || first.someLackLabelColumn()
               ? survey(chosen, options)
               : first;
       Reading tested =

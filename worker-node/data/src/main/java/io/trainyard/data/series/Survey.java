@@ -46,6 +46,7 @@ final class Survey implements TrackSink {
   private @Nullable DatasetFault firstFault;
   private int tracks;
   private int changing;
+  private int withLabelColumn;
   private long steps;
 
   /**
@@ -84,6 +85,9 @@ final class Survey implements TrackSink {
     } else {
       sensors.add(track.place().source().joinedSensors());
       sensorChannels.add(track.channels());
+      if (track.place().source().labelColumn() != null && withLabelColumn++ == 0) {
+        source = track.place().source();
+      }
     }
     lengths.add(track.length());
     for (Stretch run : Stretch.of(track, true)) {
@@ -108,6 +112,15 @@ final class Survey implements TrackSink {
     return source == null
         && firstFault != null
         && firstFault.why().equals(ImportNote.FAULT_NO_SENSOR.sentence());
+  }
+
+  /** Whether a joined sensor has one. */
+  boolean hasLabelColumn() {
+    return withLabelColumn > 0;
+  }
+
+  boolean someLackLabelColumn() {
+    return hasLabelColumn() && withLabelColumn < tracks;
   }
 
   CommonNames sensors() {
@@ -157,7 +170,7 @@ final class Survey implements TrackSink {
         options.series().window() != null
             || source.form() == Form.LOG
             || (RARE * changing > tracks && (changing > 1 || tracks < FEW_TRACKS));
-    if (!log && source.sensors() != null && tracks == stepsOfLabel.size()) {
+    if (!log && numbers.isEmpty() && source.sensors() != null && tracks == stepsOfLabel.size()) {
       throw DatasetErrors.invalidOption(
           "window",
           "%s has only one recording of each class. Cut them into windows (--window), or put the folders of several recordings into a folder for each class."

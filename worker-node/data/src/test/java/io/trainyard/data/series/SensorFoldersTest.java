@@ -314,6 +314,76 @@ class SensorFoldersTest extends SeriesFixture {
     assertThatThrownBy(() -> read(zip(files))).hasMessageContaining("--window");
   }
 
+  /** The gyroscope is the slower one, and the last column of acc looks like classes. */
+  private static Map<String, String> labelledGyro(
+      String name, int rows, String column, IntFunction<Object> labelAtMs) {
+    return Map.of(
+        name + "_acc.csv",
+        "time,x,level\n"
+            + lines(rows, t -> 10 * t + "," + value(name.hashCode() % 99, t) + "," + t % 3),
+        name + "_gyro.csv",
+        "time,x,"
+            + column
+            + "\n"
+            + lines(rows / 2, t -> 20 * t + "," + value(1, t) + "," + labelAtMs.apply(20 * t)));
+  }
+
+  @Test
+  void aLabelColumnOfAnySensorCountsMoreThanNames() throws IOException {
+    for (String column : List.of("label", "activity")) {
+      Map<String, String> files =
+          all(r -> labelledGyro((r < 10 ? "train/s" : "test/s") + r, 40, column, ms -> label(r)));
+      files.putAll(labelledGyro("train/a", 40, "remark", ms -> "none"));
+
+      ParsedDataset dataset = read(zip(files));
+
+      assertThat(classes(dataset)).isEqualTo(CLASSES);
+      assertThat(dataset.training().items()).isEqualTo(10);
+      assertThat(preparation(dataset).source().labelColumn()).isEqualTo(column);
+      assertThat(preparation(dataset).channelNames())
+          .containsExactly("acc x", "acc level", "gyro x");
+      assertThat(dataset.warnings()).doesNotContain(ImportNote.CLASSES_FROM_RECORDINGS.sentence());
+      assertThat(
+              predict(preparation(dataset), zip(labelledGyro("run", 40, column, ms -> "walk")))
+                  .get(0)
+                  .cells())
+          .endsWith("walk");
+    }
+  }
+
+  @Test
+  void changingLabelsOfASlowerSensorMeetTheirTimes() throws IOException {
+    DatasetFile data = zip(all(r -> labelledGyro("s" + r, 120, "doing", ms -> label(ms / 800))));
+
+    ParsedDataset dataset = read(data, "label=doing", "window=20", "stride=20");
+
+    assertThat(classes(dataset)).isEqualTo(CLASSES);
+    // Run lasts for 79 steps, and walk for 41.
+    assertThat(dataset.training().items()).isEqualTo((3 + 2) * RECORDINGS);
+    assertThatThrownBy(() -> read(data, "label=dong", "as=series"))
+        .hasMessage("No sensor has a column called dong.");
+  }
+
+  @Test
+  void eachRecordingCanHaveANumberOfItsOwn() throws IOException {
+    ParsedDataset dataset =
+        read(zip(all(r -> labelledGyro("s" + r, 40, "target", ms -> r + 0.25))), "predict=number");
+
+    assertThat(preparation(dataset).numberLabel()).isNotNull();
+    assertThat(dataset.training().items()).isEqualTo(RECORDINGS);
+  }
+
+  @Test
+  void aDamagedTableIsAFaultButNotesAreNone() throws IOException {
+    Map<String, String> files = exports();
+    files.put("run/rec10/notes.txt", "Dear all,\nit rained\nso we ran, slowly, home\nBye\n");
+    files.put("run/rec12/Gyroscope.csv", "%PDF-1.7\n\0\1\2");
+
+    assertThat(read(zip(files)).firstFaults())
+        .extracting(DatasetFault::file)
+        .containsExactly("run/rec12/Gyroscope.csv");
+  }
+
   private DatasetFile twoInEachFolder(String one, String other) throws IOException {
     return zip(
         all(

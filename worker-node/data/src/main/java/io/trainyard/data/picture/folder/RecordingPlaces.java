@@ -30,23 +30,19 @@ final class RecordingPlaces {
     this.severalStems = recordings.stream().map(RecordingPlaces::stem).distinct().count() > 1;
   }
 
-  boolean hasClassFolders() {
-    return classFolders;
-  }
-
-  SplitAndClass find(ArchivePath recording, boolean byName) {
+  SensorArchive.Place find(ArchivePath recording) {
     List<String> whole =
         Stream.concat(recording.folders().stream(), Stream.of(recording.file())).toList();
     SplitAndClass place = layout.find(new ArchivePath(whole, ""));
     if (classFolders) {
-      return place;
+      return new SensorArchive.Place(place, Optional.empty());
     }
     Optional<String> name =
         Stream.of(severalStems || !known.isEmpty() ? stem(recording) : "", name(recording))
-            .filter(one -> byName && !one.isEmpty() && ClassNumbering.isValidName(one))
+            .filter(one -> !one.isEmpty() && ClassNumbering.isValidName(one))
             .filter(one -> known.isEmpty() || known.contains(one))
             .findFirst();
-    return new SplitAndClass(place.split(), name);
+    return new SensorArchive.Place(new SplitAndClass(place.split(), Optional.empty()), name);
   }
 
   /** That of its folder if it has only a number, as for Gyroscope(1).csv. */

@@ -1,7 +1,6 @@
 package io.trainyard.data.picture.folder;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetFile;
@@ -9,48 +8,36 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 
 /**
  * An untrusted zip archive in which a recording is a folder or a zip file with a table for each
  * sensor, as the apps of phones export it. Not thread-safe.
  */
 public final class SensorArchive implements Closeable {
-  private static final int MAX_OTHERS = 100;
-
-  private final UntrustedZipFile zip;
+  private final SensorFiles files;
   private final Path folder;
-  private final Predicate<ArchivePath> known;
-  private final Map<ArchivePath, ZipEntry> files =
-      new TreeMap<>(Comparator.comparing(ArchivePath::whole));
-  private final Set<String> others = new HashSet<>();
-  private boolean pictures;
 
   /** Receives the recordings one after the other. */
   public interface Visitor {
-    void recording(String name, SplitAndClass place, List<Sensor> sensors) throws IOException;
+    void recording(String name, Place place, List<Sensor> sensors) throws IOException;
 
     /** A zip file that cannot be opened. */
     void damaged(String name, TrainyardException why) throws IOException;
 
     /** A file that is no sensor of a recording. */
     void unused(String file);
-
-    void note(String sentence);
   }
 
+  /** What the folders tell about a recording and, if they are no classes, what its name does. */
+  public record Place(SplitAndClass ofFolders, Optional<String> classInName) {}
+
   /** The content can be unpacked while its recording is visited, and lasts until the next is. */
-  public record Sensor(String name, String file, Content content) {}
+  public record Sensor(String name, String file, boolean mayBeNotes, Content content) {}
 
   /** A table in the archive. */
   @FunctionalInterface
@@ -58,10 +45,9 @@ public final class SensorArchive implements Closeable {
     DatasetFile unpack() throws IOException;
   }
 
-  private SensorArchive(UntrustedZipFile zip, Path folder, Predicate<ArchivePath> known) {
-    this.zip = zip;
+  private SensorArchive(SensorFiles files, Path folder) {
+    this.files = files;
     this.folder = folder;
-    this.known = known;
   }
 
   /**
@@ -78,123 +64,64 @@ public final class SensorArchive implements Closeable {
       return Optional.empty();
     }
     Set<String> names = new HashSet<>(sensors);
-    SensorArchive archive =
-        new SensorArchive(
+    SensorFiles files =
+        new SensorFiles(
             UntrustedZipFile.open(file),
             folder,
             table -> asked != null || names.contains(SensorNames.of(table)));
     boolean kept = false;
     try {
-      archive.zip.forEach(archive::add);
-      kept = archive.hasSensors(!sensors.isEmpty(), options.series().wantsSeries());
-      return kept ? Optional.of(archive) : Optional.empty();
+      files.list();
+      kept = files.hasSensors(!sensors.isEmpty(), options.series().wantsSeries());
+      return kept ? Optional.of(new SensorArchive(files, folder)) : Optional.empty();
     } finally {
       if (!kept) {
-        archive.close();
+        files.close();
       }
     }
-  }
-
-  /** Of other files than tables and zip files, there can be too many to keep. */
-  private void add(ArchivePath path, ZipEntry entry) {
-    pictures |= path.hasEnding() && path.isPicture();
-    if (TableArchive.isTable(path) || path.ending().equals("zip")) {
-      files.put(path, entry);
-    } else if (others.size() < MAX_OTHERS) {
-      others.add(path.file());
-    }
-  }
-
-  private boolean hasSensors(boolean expected, boolean despitePictures) throws IOException {
-    if (pictures && !expected && !despitePictures) {
-      return false;
-    }
-    if (areSensors(tables(), expected)) {
-      return true;
-    }
-    if (zips().size() <= (expected ? 0 : tables().size())) {
-      return false;
-    }
-    // A damaged zip file is a faulty item, so a few are tried.
-    Unpacker unpacker = new Unpacker(zip.file().name());
-    boolean[] found = {false};
-    for (ArchivePath path : zips().stream().limit(3).toList()) {
-      inside(path, unpacker, inner -> found[0] |= areSensors(inner.tables(), expected));
-    }
-    return found[0];
-  }
-
-  private boolean areSensors(List<ArchivePath> tables, boolean expected) {
-    return expected
-        ? SensorGroup.of(tables, known).stream().anyMatch(group -> group.named() > 0)
-        : tables.stream().anyMatch(known) || SensorGroup.areClear(tables);
-  }
-
-  private List<ArchivePath> tables() {
-    return files.keySet().stream().filter(TableArchive::isTable).toList();
-  }
-
-  private List<ArchivePath> zips() {
-    return files.keySet().stream().filter(file -> file.ending().equals("zip")).toList();
-  }
-
-  private List<SensorGroup> groups() {
-    return SensorGroup.of(tables(), known).stream().filter(group -> group.named() > 0).toList();
   }
 
   /**
    * Visits the recordings.
    *
    * @param classes those of the training data, if these are other recordings
-   * @param classesByName whether the names of recordings may tell their classes
    */
-  public void forEach(List<String> classes, boolean classesByName, Visitor visitor)
-      throws IOException {
-    List<SensorGroup> groups = groups();
+  public void forEach(List<String> classes, Visitor visitor) throws IOException {
+    List<SensorGroup> groups = files.groups();
     List<ArchivePath> paths =
-        Stream.concat(groups.stream().map(SensorGroup::path), zips().stream()).toList();
+        Stream.concat(groups.stream().map(SensorGroup::path), files.zips().stream()).toList();
     RecordingPlaces places = new RecordingPlaces(paths, classes);
-    if (classesByName && classes.isEmpty() && !places.hasClassFolders()) {
-      visitor.note(ImportNote.CLASSES_FROM_RECORDINGS.sentence());
-    }
-    Unpacker unpacker = new Unpacker(zip.file().name());
-    reportUnused(groups, zips(), visitor);
+    Unpacker unpacker = new Unpacker(files.name());
+    files.reportUnused(groups, files.zips(), visitor::unused);
     for (SensorGroup group : groups) {
-      visit(group, "", places.find(group.path(), classesByName), unpacker, visitor);
+      visit(group, "", places.find(group.path()), unpacker, visitor);
     }
-    for (ArchivePath path : zips()) {
-      SplitAndClass place = places.find(path, classesByName);
+    for (ArchivePath path : files.zips()) {
+      Place place = places.find(path);
       Optional<TrainyardException> damage =
-          inside(path, unpacker, inner -> inner.visitAll(place, unpacker, visitor));
+          files.inside(
+              path,
+              unpacker,
+              inner -> new SensorArchive(inner, folder).visitAll(place, unpacker, visitor));
       if (damage.isPresent()) {
         visitor.damaged(Words.safe(path.whole()), damage.get());
       }
     }
   }
 
-  private void visitAll(SplitAndClass place, Unpacker unpacker, Visitor visitor)
-      throws IOException {
-    List<SensorGroup> groups = groups();
-    reportUnused(groups, List.of(), visitor);
+  private void visitAll(Place place, Unpacker unpacker, Visitor visitor) throws IOException {
+    List<SensorGroup> groups = files.groups();
+    files.reportUnused(groups, List.of(), visitor::unused);
     if (groups.isEmpty()) {
-      visitor.recording(zip.file().name(), place, List.of());
+      visitor.recording(files.name(), place, List.of());
     }
     for (SensorGroup group : groups) {
-      visit(group, zip.file().name() + "/", place, unpacker, visitor);
+      visit(group, files.name() + "/", place, unpacker, visitor);
     }
-  }
-
-  private void reportUnused(List<SensorGroup> groups, List<ArchivePath> zips, Visitor visitor) {
-    others.forEach(visitor::unused);
-    Set<ArchivePath> used = new HashSet<>(zips);
-    groups.forEach(group -> used.addAll(group.sensors().values()));
-    files.keySet().stream()
-        .filter(file -> !used.contains(file))
-        .forEach(file -> visitor.unused(file.file()));
   }
 
   private void visit(
-      SensorGroup group, String outer, SplitAndClass place, Unpacker unpacker, Visitor visitor)
+      SensorGroup group, String outer, Place place, Unpacker unpacker, Visitor visitor)
       throws IOException {
     Path copy = Files.createTempFile(folder, "sensor-", ".staged");
     try {
@@ -203,8 +130,7 @@ public final class SensorArchive implements Closeable {
               .map(one -> sensor(one.getKey(), one.getValue(), outer, unpacker, copy))
               .toList();
       String path = group.path().whole();
-      visitor.recording(
-          path.isEmpty() ? zip.file().name() : outer + Words.safe(path), place, sensors);
+      visitor.recording(path.isEmpty() ? files.name() : outer + Words.safe(path), place, sensors);
     } finally {
       Files.deleteIfExists(copy);
     }
@@ -212,43 +138,14 @@ public final class SensorArchive implements Closeable {
 
   private Sensor sensor(String name, ArchivePath path, String outer, Unpacker unpacker, Path copy) {
     return new Sensor(
-        Words.printable(name), path.file(), () -> unpack(path, outer, unpacker, copy));
-  }
-
-  private DatasetFile unpack(ArchivePath path, String outer, Unpacker unpacker, Path copy)
-      throws IOException {
-    unpacker.unpack(zip, Objects.requireNonNull(files.get(path)), copy);
-    return new DatasetFile(copy, outer + Words.safe(path.whole()));
-  }
-
-  private interface Action {
-    void on(SensorArchive inner) throws IOException;
-  }
-
-  /** Acts on a zip file in this one, or returns why it cannot be opened. */
-  private Optional<TrainyardException> inside(ArchivePath path, Unpacker unpacker, Action action)
-      throws IOException {
-    Path copy = Files.createTempFile(folder, "recording-", ".staged");
-    try {
-      DatasetFile file = unpack(path, "", unpacker, copy);
-      UntrustedZipFile opened;
-      try {
-        opened = UntrustedZipFile.open(file);
-      } catch (TrainyardException e) {
-        return Optional.of(e);
-      }
-      try (SensorArchive inner = new SensorArchive(opened, folder, known)) {
-        opened.forEach(inner::add);
-        action.on(inner);
-      }
-      return Optional.empty();
-    } finally {
-      Files.deleteIfExists(copy);
-    }
+        Words.printable(name),
+        path.file(),
+        SensorNames.mayBeNotes(path),
+        () -> files.unpack(path, outer, unpacker, copy));
   }
 
   @Override
   public void close() throws IOException {
-    zip.close();
+    files.close();
   }
 }

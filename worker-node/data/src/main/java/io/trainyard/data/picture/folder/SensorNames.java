@@ -58,6 +58,10 @@ final class SensorNames {
     return isInMetaFolder(file) || METADATA.matcher(of(file)).matches();
   }
 
+  static boolean mayBeNotes(ArchivePath file) {
+    return file.ending().equals("txt") && !isSensor(file) && parts(file).isEmpty();
+  }
+
   /** The folder of the recording to which a file belongs. */
   static List<String> folderOf(ArchivePath file) {
     return file.folders().subList(0, file.folders().size() - (isInMetaFolder(file) ? 1 : 0));
