@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 /** Redis is killed, emptied and frozen while a run reads its data through it. */
 @Tag("fault")
 class CacheLossIT extends FaultTest {
-  private static final TaskRequest TASK = FaultTestCluster.task(900);
+  /** One worker: helpers need Redis, so their loss would count as slowness of the cache. */
+  private static final TaskRequest TASK = FaultTestCluster.taskOnWorkers(1, 900);
+
   private static final int EPOCHS = 5;
   private static final double MAX_SLOWDOWN = 1.15;
   private static final Duration FREEZE = Duration.ofSeconds(15);

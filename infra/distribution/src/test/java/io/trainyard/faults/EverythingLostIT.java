@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** All processes of the cluster are killed at once, the supervisor first. */
 @Tag("fault")
 class EverythingLostIT extends FaultTest {
-  private static final TaskRequest TASK = FaultTestCluster.task(8);
+  /** The model depends on the number of workers, and the other runs take the helper away. */
+  private static final TaskRequest TASK = FaultTestCluster.taskOnWorkers(2, 8);
 
   @Test
   void allRunsExistAfterwardsAndActiveOnesContinue() {

@@ -180,6 +180,12 @@ final class FaultTestCluster implements ObservedCluster {
     return task(SmallDigitsDataset.NAME, epochs);
   }
 
+  /** The same on a fixed number of workers; otherwise it takes those that happen to be free. */
+  static TaskRequest taskOnWorkers(int workers, int epochs) {
+    return new TaskRequest(
+        SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null);
+  }
+
   /** A task of one short epoch, for tests with many runs. */
   static TaskRequest shortTask() {
     return task(FEW_DIGITS, 1);
