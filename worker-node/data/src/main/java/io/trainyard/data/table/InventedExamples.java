@@ -42,6 +42,12 @@ public final class InventedExamples {
         table.numberLabel());
   }
 
+  /** The number that the invented example of a column stands for. */
+  public static double valueOf(NumberInput column) {
+    double invented = CellParser.of(column.syntax()).parse(of(column).example());
+    return Double.isNaN(invented) ? column.fill() : invented;
+  }
+
   private static TextColumn of(TextColumn text) {
     String example = TextSlots.cut(TEXT, text.bytes()).strip();
     return new TextColumn(text.name(), example, text.english(), text.bytes(), text.meanBytes());

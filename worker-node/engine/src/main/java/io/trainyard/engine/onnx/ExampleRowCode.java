@@ -4,13 +4,14 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.data.table.InventedExamples;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
 
 /**
- * Writes a typical row, with the values that fill gaps, as the source text of a program. Names and
- * values may contain any character.
+ * Writes the invented example row as the source text of a program. Names and values may contain any
+ * character.
  */
 final class ExampleRowCode {
   private static final int LINE = 100;
@@ -53,7 +54,8 @@ final class ExampleRowCode {
     if (column instanceof CategoryInput category) {
       return text(category.fill());
     }
-    String number = BigDecimal.valueOf(((NumberInput) column).fill()).toPlainString();
+    String number =
+        BigDecimal.valueOf(InventedExamples.valueOf((NumberInput) column)).toPlainString();
     return number.contains(".") ? number : number + ".0";
   }
 

@@ -69,12 +69,16 @@ final class WideTableExamplePrograms {
 
   private WideTableExamplePrograms() {}
 
+  /** The programs leave the other columns empty. */
+  static List<InputColumn> filledColumns(TablePreparation table) {
+    return Stream.of(NumberInput.class, CategoryInput.class)
+        .flatMap(kind -> ColumnInputs.only(kind, table).limit(EXAMPLES))
+        .map(InputColumn.class::cast)
+        .toList();
+  }
+
   static ExamplePrograms of(TablePreparation table) {
-    List<InputColumn> some =
-        Stream.of(NumberInput.class, CategoryInput.class)
-            .flatMap(kind -> ColumnInputs.only(kind, table).limit(EXAMPLES))
-            .map(InputColumn.class::cast)
-            .toList();
+    List<InputColumn> some = filledColumns(table);
     return new ExamplePrograms(
         program(
             PYTHON,

@@ -69,18 +69,23 @@ record EncodedSample(
         List.of("photo.png"));
   }
 
-  /** A row with gaps in the other columns, and two texts, one of them cut within a character. */
+  /**
+   * A row with the examples of the other columns, and two texts, one of them cut within a
+   * character.
+   */
   static EncodedSample row(String encoder, List<InputColumn> others) {
     List<TextColumn> columns =
         List.of(
             new TextColumn("title", "``` {size} Größe", true, 14, 9),
             new TextColumn("body", String.join(" ", SampleItems.TEXTS), true, 4096, 200));
-    TableSample gaps = TableSample.ofGaps(others);
+    TableSample example = TableSample.ofExample(others);
     TablePreparation table = new TablePreparation(others, List.of(), true, null, null, columns);
     float[] cells =
         others.isEmpty()
             ? new float[0]
-            : new PredictionRowEncoder(gaps.preparation()).encode(gaps.rows().get(0)).numbers();
+            : new PredictionRowEncoder(example.preparation())
+                .encode(example.rows().get(0))
+                .numbers();
     float[] numbers = Arrays.copyOf(cells, table.itemSize());
     List<String> texts =
         columns.stream().map(text -> TextSlots.cut(text.example(), text.bytes())).toList();

@@ -62,7 +62,7 @@ class ExportProgramsIT {
                         ? TableSample.number("Größe " + i, i, 1)
                         : TableSample.category("`${a}` " + i, "\"a\"", "b\nß"))
             .toList();
-    TableSample table = TableSample.ofGaps(columns);
+    TableSample table = TableSample.ofExample(columns);
     TrainedModel model = table.train();
     export(model, table.preparation());
 

@@ -92,7 +92,7 @@ class OnnxPackageTest {
             TableSample.number("Größe", 1.7, 0.2),
             TableSample.category("```\\u0041", "\"a\"", "b\nc"),
             TableSample.number("signed up", 1.7e9, 1e7));
-    assertAnswerForGaps(columns);
+    assertAnswerForTheExample(columns);
   }
 
   @Test
@@ -104,12 +104,11 @@ class OnnxPackageTest {
               ? TableSample.number("number " + i, i, 1)
               : TableSample.category("Text " + i, "a", "ß"));
     }
-    assertAnswerForGaps(columns);
+    assertAnswerForTheExample(columns);
   }
 
-  /** The row in the program has the values that fill gaps. */
-  private void assertAnswerForGaps(List<InputColumn> columns) throws Exception {
-    TableSample table = TableSample.ofGaps(columns);
+  private void assertAnswerForTheExample(List<InputColumn> columns) throws Exception {
+    TableSample table = TableSample.ofExample(columns);
     TrainedModel model = table.train();
     unpack(model, table.preparation());
 

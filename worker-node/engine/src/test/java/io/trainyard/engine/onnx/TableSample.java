@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.table.InventedExamples;
 import io.trainyard.data.table.PredictionRowEncoder;
 import io.trainyard.engine.model.TrainedModel;
 import java.util.ArrayList;
@@ -25,9 +26,17 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
     return of(rows, columns, GAPS_IN);
   }
 
-  /** A single row without any value. */
-  static TableSample ofGaps(List<InputColumn> columns) {
-    return of(1, columns, 1);
+  /** The single row that the programs of an export contain. */
+  static TableSample ofExample(List<InputColumn> columns) {
+    TablePreparation table = of(0, columns, 1).preparation();
+    Map<String, Object> row = new LinkedHashMap<>();
+    TablePreparation invented = InventedExamples.of(table);
+    columns.forEach(column -> row.put(column.name(), ""));
+    (columns.size() > ColumnInputs.MAX_SEPARATE
+            ? WideTableExamplePrograms.filledColumns(invented)
+            : invented.inputs())
+        .forEach(column -> row.put(column.name(), column.example()));
+    return new TableSample(table, List.of(row));
   }
 
   private static TableSample of(int rows, List<InputColumn> columns, int gapsIn) {

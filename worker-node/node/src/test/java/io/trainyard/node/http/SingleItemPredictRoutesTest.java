@@ -86,7 +86,7 @@ class SingleItemPredictRoutesTest {
     HttpResponse<String> response = node.get("/api/v1/models/production/inputs");
 
     assertThat(response.statusCode()).isEqualTo(200);
-    assertThat(response.body()).contains("\"type\":\"table\"", "\"example\":\"22\"");
+    assertThat(response.body()).contains("\"type\":\"table\"", "\"example\":\"28\"");
     assertThat(node.receivedRequests()).containsExactly("inputs production");
   }
 
