@@ -73,7 +73,9 @@ class _Asker:
         """Sends a folder as one file. Each row, recording or window gets a row with a new index."""
         with tempfile.TemporaryDirectory() as scratch:
             named = data.index.names if isinstance(data, pd.DataFrame) else []
-            return self.table(uploads.as_file(data, Path(scratch) / "items", named))
+            # The answer names a single recording after its file.
+            name = Path(data).resolve().name if isinstance(data, str | os.PathLike) else "items"
+            return self.table(uploads.as_file(data, Path(scratch) / name, named))
 
     def table(self, file: Path) -> pd.DataFrame:
         answered = self._ask_table(file)

@@ -6,6 +6,7 @@ import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
@@ -72,7 +73,11 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
     int own = end - (number ? PredictedNumber.COLUMNS.size() : ANSWER_COLUMNS);
     List<Integer> shown = shownColumns(preparation, columns.subList(0, own));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
-    shown.forEach(column -> titles.add("~" + columns.get(column)));
+    // Times differ in their last digits, which a shortened column would lose.
+    Set<String> whole = preparation instanceof SeriesPreparation ? Set.of("from", "to") : Set.of();
+    shown.stream()
+        .map(columns::get)
+        .forEach(name -> titles.add(whole.contains(name) ? name : "~" + name));
     titles.addAll(
         number ? List.of(">PREDICTION", ">LOW", ">HIGH") : List.of("~PREDICTION", ">PROBABILITY"));
     Table table = new Table(titles.toArray(String[]::new));
