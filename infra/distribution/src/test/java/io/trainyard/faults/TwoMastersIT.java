@@ -32,12 +32,13 @@ class TwoMastersIT extends FaultTest {
         byTheSecond = submitAllTo(second, "without-the-first-");
         awaitFreeze();
       }
+      // A master that freezes between opening an attempt and sending its task lets it expire.
+      byTheSecond.forEach(this::assertSucceededAtFirstAttempt);
       List<String> byTheFirst;
       try (ClusterProcesses.Frozen frozen = second.freeze()) {
         byTheFirst = submitToFirst("without-the-second-");
         awaitFreeze();
       }
-      byTheSecond.forEach(this::assertSucceededAtFirstAttempt);
       byTheFirst.forEach(this::assertSucceededAtFirstAttempt);
       List<String> after = submitToBoth(second, "both-again-");
       after.forEach(this::assertSucceededAtFirstAttempt);
