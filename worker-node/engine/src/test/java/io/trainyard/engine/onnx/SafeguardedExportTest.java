@@ -100,7 +100,7 @@ class SafeguardedExportTest {
   @Test
   void theProgramPrintsTheClassOfTheThresholdAndTheMark() throws Exception {
     SafeguardedModel table = tableModel();
-    float[] answer = table.model().predictNumbers(List.of(row("blue", 3.5)))[0];
+    float[] answer = table.model().predictNumbers(List.of(row("blue", 4)))[0];
     int unlikely = answer[1] < 0.5 ? 1 : 0;
     Familiarity narrow =
         new Familiarity(new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0), null);

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * show.
  */
 class MarkedCellsTest {
-  private static final Path RECORDED = Path.of("src/test/resources/recorded/0.2.0");
+  private static final Path RECORDED = Path.of("src/test/resources/marked-models/0.2.0");
 
   /** Owners, texts and file names, ids, and areas, rents and shares as the table writes them. */
   private static final Pattern CELL =
@@ -162,7 +162,7 @@ class MarkedCellsTest {
   }
 
   private static byte[] recorded(String name) throws IOException {
-    return Files.readAllBytes(RECORDED.resolve("marked-" + name + ".zip"));
+    return Files.readAllBytes(RECORDED.resolve(name + ".zip"));
   }
 
   private PredictionService predictions(byte[] stored) {
