@@ -114,7 +114,7 @@ def test_the_example_notebook(cluster, tmp_path):
     NotebookClient(notebook, timeout=600, resources={"metadata": {"path": tmp_path}}).execute()
 
     outputs = str([cell.get("outputs") for cell in notebook.cells])
-    assert all(part in outputs for part in ("100 %", "always guessing", "<iframe"))
+    assert all(part in outputs for part in ("100 %", "Always guessing", "<iframe"))
     assert (tmp_path / "houses.zip").exists()
 
 
