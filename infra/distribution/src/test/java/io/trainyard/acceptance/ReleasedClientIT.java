@@ -185,12 +185,20 @@ class ReleasedClientIT {
     assertThat(more.at("/number/number/low").asDouble())
         .isLessThan(more.at("/number/number/high").asDouble());
     assertThat(more.at("/number/unfamiliarCells/0/column").asText()).isEqualTo("area");
-    for (TinyDataset dataset :
-        List.of(TinyDataset.TABLE, TinyDataset.TEXTS, TinyDataset.PICTURES)) {
-      JsonNode choice =
-          seen.path("datasets").path(dataset.name()).at("/defaults/recommended/choice");
-      assertThat(choice.path("codedReasons").findValuesAsText("code"))
-          .as(dataset.name())
+    for (String kind : List.of("MLP on a table", "hashed texts", "CNN on pictures")) {
+      // By its id: another test may have stored the same items under another name first.
+      JsonNode id = seenRun(kind).at("/view/datasetId");
+      assertThat(
+              seen.path("datasets")
+                  .valueStream()
+                  .filter(dataset -> dataset.at("/view/id").equals(id))
+                  .flatMap(
+                      dataset ->
+                          dataset
+                              .at("/defaults/recommended/choice/codedReasons")
+                              .findValuesAsText("code")
+                              .stream()))
+          .as(kind)
           .isNotEmpty();
     }
   }
