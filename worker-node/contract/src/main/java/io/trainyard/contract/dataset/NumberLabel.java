@@ -26,13 +26,7 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
 
   /** The label of data with this preparation; null for classes. */
   public static @Nullable NumberLabel of(@Nullable Preparation preparation) {
-    if (preparation instanceof PicturePreparation picture) {
-      return picture.numberLabel();
-    }
-    if (preparation instanceof SeriesPreparation series) {
-      return series.numberLabel();
-    }
-    return preparation instanceof TablePreparation table ? table.numberLabel() : null;
+    return preparation == null ? null : preparation.numberLabel();
   }
 
   /** The labels in the chunks of a dataset are below this number. */

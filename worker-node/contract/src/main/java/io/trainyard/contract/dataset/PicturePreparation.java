@@ -47,4 +47,9 @@ public record PicturePreparation(
      */
     DRAWING
   }
+
+  @Override
+  public <R> R match(Cases<R> cases) {
+    return cases.picture(this);
+  }
 }

@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an item is made from what a person has: a row, a picture or a recording. It is determined
@@ -15,4 +16,23 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = SeriesPreparation.class, name = "series"),
 })
 public sealed interface Preparation
-    permits TablePreparation, PicturePreparation, SeriesPreparation {}
+    permits TablePreparation, PicturePreparation, SeriesPreparation {
+
+  /**
+   * One method for each kind of data. Each layer implements it once, where it lists its kinds, so
+   * the compiler names every list that lacks a new kind.
+   */
+  interface Cases<R> {
+    R table(TablePreparation table);
+
+    R picture(PicturePreparation picture);
+
+    R series(SeriesPreparation series);
+  }
+
+  /** Calls the method of {@code cases} for this kind of data. */
+  <R> R match(Cases<R> cases);
+
+  /** Null if the label is a class. */
+  @Nullable NumberLabel numberLabel();
+}

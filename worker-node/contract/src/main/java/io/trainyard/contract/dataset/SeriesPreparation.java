@@ -72,4 +72,9 @@ public record SeriesPreparation(
         ? values[before]
         : values[before] + (at - before) * (values[before + 1] - values[before]);
   }
+
+  @Override
+  public <R> R match(Cases<R> cases) {
+    return cases.series(this);
+  }
 }

@@ -102,4 +102,9 @@ public record TablePreparation(
     texts.forEach(text -> features.add(text.lengthFeature()));
     return features;
   }
+
+  @Override
+  public <R> R match(Cases<R> cases) {
+    return cases.table(this);
+  }
 }
