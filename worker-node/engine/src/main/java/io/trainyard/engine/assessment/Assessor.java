@@ -22,7 +22,7 @@ public final class Assessor {
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
   public static Optional<Assessment> assess(FinishedTraining training, ValidationCurve curve)
       throws IOException {
-    NetworkAnswers networks = new NetworkAnswers(training);
+    ItemAnswerer networks = new ItemAnswerer(training);
     List<JudgedAnswer> heldOut =
         training.heldOut().stream()
             .map(
@@ -33,17 +33,18 @@ public final class Assessor {
                         held.label(),
                         held.answer()))
             .toList();
-    Optional<Verdict> verdict = Verdict.of(training, heldOut, AveragingGain.of(training, networks));
-    return verdict.isEmpty()
+    Optional<Evidence> evidence =
+        Evidence.of(training, heldOut, AveragingGain.of(training, networks));
+    return evidence.isEmpty()
         ? Optional.empty()
-        : Optional.of(explain(training, networks, heldOut, verdict.get(), curve));
+        : Optional.of(explain(training, networks, heldOut, evidence.get(), curve));
   }
 
   private static Assessment explain(
       FinishedTraining training,
-      NetworkAnswers networks,
+      ItemAnswerer networks,
       List<JudgedAnswer> heldOut,
-      Verdict verdict,
+      Evidence evidence,
       ValidationCurve curve)
       throws IOException {
     boolean trainingHeldOut =
@@ -63,11 +64,11 @@ public final class Assessor {
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     List<String> names = training.provenance().labels();
     return new Assessment(
-        verdict.estimate(),
-        new Findings(training, verdict, learned, curve).list(),
-        verdict.classFigures(names),
-        Thresholds.curve(verdict.classes(), names),
-        verdict.points(MOST_POINTS),
+        evidence.estimate(),
+        new Findings(training, evidence, learned, curve).list(),
+        evidence.classFigures(names),
+        Thresholds.curve(evidence.classes(), names),
+        evidence.points(MOST_POINTS),
         ColumnPermutation.of(training, networks),
         describer.describe(worst),
         describer.describe(doubtful),
@@ -76,7 +77,7 @@ public final class Assessor {
 
   /** The model's answers for some of its training items. */
   private static List<JudgedAnswer> learned(
-      FinishedTraining training, NetworkAnswers networks, int most) throws IOException {
+      FinishedTraining training, ItemAnswerer networks, int most) throws IOException {
     List<Network> all = training.model().networks();
     long count = Math.max(FEWEST_LEARNED, Math.min(most, training.passes() / 2 / all.size()));
     List<JudgedAnswer> answers = new ArrayList<>();

@@ -19,18 +19,18 @@ final class AveragingGain {
   private static final double MOST_GAIN_OF_ITEM = 0.02;
 
   private final FinishedTraining training;
-  private final NetworkAnswers answers;
+  private final ItemAnswerer answers;
   private double gained;
   private double errorOfMembers;
   private int items;
 
-  private AveragingGain(FinishedTraining training, NetworkAnswers answers) {
+  private AveragingGain(FinishedTraining training, ItemAnswerer answers) {
     this.training = training;
     this.answers = answers;
   }
 
   /** The gained accuracy, or the saved share of the error; 0 for one network. */
-  static double of(FinishedTraining training, NetworkAnswers answers) throws IOException {
+  static double of(FinishedTraining training, ItemAnswerer answers) throws IOException {
     if (!training.hasFolds()) {
       return 0;
     }

@@ -27,7 +27,7 @@ final class ColumnPermutation {
   private static final int MOST_ROUNDS = 5;
   private static final int MOST_REPORTED = 100;
 
-  private final NetworkAnswers answers;
+  private final ItemAnswerer answers;
   private final List<ItemScan.Item> rows;
   private final int rounds;
 
@@ -38,7 +38,7 @@ final class ColumnPermutation {
   private record Column(String name, int from, int to) {}
 
   private ColumnPermutation(
-      FinishedTraining training, NetworkAnswers answers, List<HeldOutAnswer> sample, int rounds)
+      FinishedTraining training, ItemAnswerer answers, List<HeldOutAnswer> sample, int rounds)
       throws IOException {
     List<Position> positions =
         sample.stream().map(held -> new Position(held.split(), held.index())).toList();
@@ -57,7 +57,7 @@ final class ColumnPermutation {
    * The most important first. Empty for pictures, a single column, and a table too wide for the
    * allowed work.
    */
-  static List<ColumnImportance> of(FinishedTraining training, NetworkAnswers answers)
+  static List<ColumnImportance> of(FinishedTraining training, ItemAnswerer answers)
       throws IOException {
     ItemScan scan = new ItemScan(training);
     List<Column> columns =

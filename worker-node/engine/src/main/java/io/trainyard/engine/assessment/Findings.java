@@ -39,7 +39,7 @@ final class Findings {
   private static final int USUAL_WORKERS = 2;
 
   private final FinishedTraining training;
-  private final Verdict verdict;
+  private final Evidence evidence;
   private final ValidationCurve curve;
   private final ClassFindings classes;
   private final Mean heldOutError;
@@ -48,15 +48,16 @@ final class Findings {
   /** Takes the answers for some items that the model has learned. */
   Findings(
       FinishedTraining training,
-      Verdict verdict,
+      Evidence evidence,
       List<JudgedAnswer> learned,
       ValidationCurve curve) {
     this.training = training;
-    this.verdict = verdict;
+    this.evidence = evidence;
     this.curve = curve;
     this.classes =
-        new ClassFindings(verdict.classFigures(training.provenance().labels()), verdict.classes());
-    this.heldOutError = Mean.errorOf(verdict.answers());
+        new ClassFindings(
+            evidence.classFigures(training.provenance().labels()), evidence.classes());
+    this.heldOutError = Mean.errorOf(evidence.answers());
     this.learnedError = Mean.errorOf(learned);
   }
 
@@ -67,12 +68,12 @@ final class Findings {
     if (guesses) {
       rateTooHigh().ifPresent(found::add);
       found.add(
-          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), verdict.answers().size()));
+          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.answers().size()));
     }
     pretrained().ifPresent(found::add);
     tooFewEpochs().ifPresent(found::add);
     if (setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
-      classes.rareClassMissed(verdict.estimate().value()).ifPresent(found::add);
+      classes.rareClassMissed(evidence.estimate().value()).ifPresent(found::add);
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {
@@ -87,11 +88,11 @@ final class Findings {
   /** With a rare class, a useful model can be about as accurate as guessing. */
   private boolean onlyGuesses() {
     NumberLabel number = NumberLabel.of(training.provenance().preparation());
-    return !verdict.estimate().beatsBaseline()
+    return !evidence.estimate().beatsBaseline()
         && !(number == null
             ? classes.followsTheLabels()
             : Mean.of(
-                    verdict.numbers().stream()
+                    evidence.numbers().stream()
                         .mapToDouble(one -> Math.abs(one.actual() - number.median()) - one.error()))
                 .isClearlyPositive());
   }
@@ -176,7 +177,7 @@ final class Findings {
    */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
-    boolean share = verdict.estimate().score().metric().isShare();
+    boolean share = evidence.estimate().score().metric().isShare();
     if (hasHardlyBegun()
         || gap() < (pastBest ? 0.2 : 0.5)
         || (share && heldOutError.minus(learnedError).value() < 0.1)) {
@@ -218,7 +219,7 @@ final class Findings {
 
   /** The error of the model as a share of that of guessing. */
   private double errorLeft() {
-    return verdict.errorOfGuessing() > 0 ? heldOutError.value() / verdict.errorOfGuessing() : 0;
+    return evidence.errorOfGuessing() > 0 ? heldOutError.value() / evidence.errorOfGuessing() : 0;
   }
 
   /**
@@ -227,8 +228,8 @@ final class Findings {
    */
   private double gap() {
     Mean gap = heldOutError.minus(learnedError);
-    return gap.isClearlyPositive() && verdict.errorOfGuessing() > 0
-        ? gap.value() / verdict.errorOfGuessing()
+    return gap.isClearlyPositive() && evidence.errorOfGuessing() > 0
+        ? gap.value() / evidence.errorOfGuessing()
         : 0;
   }
 

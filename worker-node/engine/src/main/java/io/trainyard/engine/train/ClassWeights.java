@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /** Computes how much an item of each class counts in the loss. */
 final class ClassWeights {
-  private static final int STRETCH = 1024;
+  private static final int BATCH = 1024;
 
   private ClassWeights() {}
 
@@ -29,14 +29,14 @@ final class ClassWeights {
    * Returns weights with which all classes that have items count the same. Their mean over the
    * items is 1, so the learning rate keeps its meaning.
    *
-   * @param stopped called after each stretch of items, which may have to be loaded
+   * @param stopped called after each batch of items, which may have to be loaded
    * @return one for each class; empty if stopped
    */
   static Optional<float[]> balanced(SplitData training, int classes, BooleanSupplier stopped)
       throws IOException {
     long[] items = new long[classes];
     // Reads the labels only.
-    Batch batch = new Batch(STRETCH, new int[0]);
+    Batch batch = new Batch(BATCH, new int[0]);
     try (ItemStream stream = training.inOrder()) {
       while (stream.next(batch)) {
         for (int i = 0; i < batch.items(); i++) {

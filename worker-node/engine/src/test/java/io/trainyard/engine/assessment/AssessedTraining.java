@@ -9,9 +9,9 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.safeguard.Safeguards;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;
@@ -86,8 +86,7 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
   /** The score of the model on other items. */
   double score(List<ItemScan.Item> items) {
     double error =
-        Mean.errorOf(new NetworkAnswers(training).judged(training.model().networks(), items))
-            .value();
+        Mean.errorOf(new ItemAnswerer(training).judged(training.model().networks(), items)).value();
     return estimate().score().metric().isShare() ? 1 - error : error;
   }
 

@@ -93,7 +93,7 @@ class FoldAssessmentTest {
             .sizes(100, 100);
 
     try (AssessedTraining run = sample.train(UnaryOperator.identity())) {
-      NetworkAnswers answers = new NetworkAnswers(run.training());
+      ItemAnswerer answers = new ItemAnswerer(run.training());
       List<ItemScan.Item> fresh = sample.items(Split.TEST);
       double single =
           run.training().model().networks().stream()

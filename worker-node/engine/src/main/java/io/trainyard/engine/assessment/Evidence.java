@@ -11,34 +11,34 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The estimate of a model, with the answers on which it rests. */
-record Verdict(Estimate estimate, List<JudgedAnswer> answers) {
+record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
 
   /**
    * Uses the answers of all folds, unless only the test items can tell: the validation items of one
    * network may have chosen its epoch, a fold of a time series has seen the future, and a test set
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
-  static Optional<Verdict> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
+  static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
     NumberLabel number = NumberLabel.of(training.provenance().preparation());
     Estimator estimator = new Estimator(training::groupOf, number == null ? 0 : number.median());
     List<JudgedAnswer> test =
         all.stream().filter(answer -> answer.position().split() == Split.TEST).toList();
     List<JudgedAnswer> pooled =
         all.stream().filter(answer -> answer.position().split() != Split.TEST).toList();
-    Optional<Verdict> ofTest =
+    Optional<Evidence> ofTest =
         test.isEmpty()
             ? Optional.empty()
-            : Optional.of(new Verdict(estimator.ofTestItems(test), test));
+            : Optional.of(new Evidence(estimator.ofTestItems(test), test));
     if (!training.hasFolds() || training.job().groups().byTime() || pooled.isEmpty()) {
       return ofTest;
     }
     Estimate ofPooled = estimator.ofFolds(pooled, gain);
     return ofTest
         .filter(
-            verdict ->
-                ofPooled.score().isBetterThan(verdict.estimate.score())
-                    && ofPooled.differsFrom(verdict.estimate))
-        .or(() -> Optional.of(new Verdict(estimator.ofFolds(all, gain), all)));
+            evidence ->
+                ofPooled.score().isBetterThan(evidence.estimate.score())
+                    && ofPooled.differsFrom(evidence.estimate))
+        .or(() -> Optional.of(new Evidence(estimator.ofFolds(all, gain), all)));
   }
 
   List<JudgedAnswer.OfClass> classes() {

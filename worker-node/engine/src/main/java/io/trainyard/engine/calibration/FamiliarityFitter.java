@@ -1,4 +1,4 @@
-package io.trainyard.engine.safeguard;
+package io.trainyard.engine.calibration;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;

@@ -1,4 +1,4 @@
-package io.trainyard.engine.safeguard;
+package io.trainyard.engine.calibration;
 
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.ModelProvenance;
@@ -46,9 +46,9 @@ public final class Safeguards {
       throws IOException {
     // With several networks, the answers for test items are already those of their mean.
     List<HeldOutAnswer> single = heldOut.stream().filter(one -> one.split() != Split.TEST).toList();
-    NetworkAnswers several =
+    EnsembleAnswers several =
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
-            ? NetworkAnswers.of(model.networks(), job.test(), step)
+            ? EnsembleAnswers.of(model.networks(), job.test(), step)
             : null;
     if (job.layout().target() instanceof Numbers numbers) {
       double margin =
@@ -72,7 +72,7 @@ public final class Safeguards {
    * The squared error of one network is that of the mean plus their squared spread. That is exact
    * only for averages, so the margin shrinks by a tenth at most.
    */
-  private static double marginOfMean(double ofOne, NetworkAnswers answers) {
+  private static double marginOfMean(double ofOne, EnsembleAnswers answers) {
     double spread = MARGIN_OF_SPREAD * answers.spread();
     double squared = ofOne * ofOne - spread * spread;
     return squared > Math.pow(SMALLEST_SHARE * ofOne, 2)

@@ -1,4 +1,4 @@
-package io.trainyard.engine.safeguard;
+package io.trainyard.engine.calibration;
 
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Temperature;
@@ -32,7 +32,7 @@ final class TemperatureFitter {
    * The mean of several networks is less sure than each of them, but not less right. This returns
    * the temperature that makes it as sure as they are with theirs.
    */
-  static double forMean(double ofOne, NetworkAnswers answers) {
+  static double forMean(double ofOne, EnsembleAnswers answers) {
     return reaching(sureness(answers.single(), ofOne), answers.means());
   }
 

@@ -1,4 +1,4 @@
-package io.trainyard.engine.safeguard;
+package io.trainyard.engine.calibration;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
@@ -16,13 +16,13 @@ import java.util.List;
  *
  * @param items for each item the answer of each network
  */
-record NetworkAnswers(List<List<float[]>> items) {
+record EnsembleAnswers(List<List<float[]>> items) {
 
   private static final int BATCH = 32;
   private static final int MAX_ITEMS = 256;
 
   /** Stored splits are interleaved, so their first items come from all parts. */
-  static NetworkAnswers of(List<Network> networks, SplitData test, Runnable step)
+  static EnsembleAnswers of(List<Network> networks, SplitData test, Runnable step)
       throws IOException {
     List<List<float[]>> items = new ArrayList<>();
     Batch batch = networks.get(0).newBatch(BATCH);
@@ -38,7 +38,7 @@ record NetworkAnswers(List<List<float[]>> items) {
         step.run();
       }
     }
-    return new NetworkAnswers(items);
+    return new EnsembleAnswers(items);
   }
 
   List<float[]> single() {

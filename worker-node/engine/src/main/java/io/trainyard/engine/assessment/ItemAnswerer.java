@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Lets the networks of a training answer items. Not thread-safe. */
-final class NetworkAnswers {
+final class ItemAnswerer {
 
   private final FinishedTraining training;
   private final Batch batch;
 
-  NetworkAnswers(FinishedTraining training) {
+  ItemAnswerer(FinishedTraining training) {
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
   }

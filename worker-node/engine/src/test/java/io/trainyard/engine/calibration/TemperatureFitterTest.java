@@ -1,4 +1,4 @@
-package io.trainyard.engine.safeguard;
+package io.trainyard.engine.calibration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -50,8 +50,8 @@ class TemperatureFitterTest {
   @Test
   void theMeanOfNetworksThatDisagreeBecomesAsSureAsTheyAre() {
     float[] first = {0.9f, 0.1f};
-    NetworkAnswers answers =
-        new NetworkAnswers(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
+    EnsembleAnswers answers =
+        new EnsembleAnswers(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
 
     double fitted = TemperatureFitter.forMean(1, answers);
 
