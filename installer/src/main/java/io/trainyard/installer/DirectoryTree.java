@@ -22,12 +22,12 @@ final class DirectoryTree {
           .anyMatch(p -> without.contains(p.getFileName().toString()))) {
         continue;
       }
-      Path target = to.resolve(inside.toString());
+      Path destination = to.resolve(inside.toString());
       if (Files.isDirectory(file)) {
-        Files.createDirectories(target);
+        Files.createDirectories(destination);
       } else {
         Files.copy(
-            file, target, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+            file, destination, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
   }

@@ -27,10 +27,10 @@ record SlimJar(Path jar, NativePlatform platform) {
         return;
       }
       try (OutputStream file = Files.newOutputStream(slim);
-          ZipOutputStream target = new ZipOutputStream(file)) {
+          ZipOutputStream destination = new ZipOutputStream(file)) {
         for (ZipEntry entry : entries) {
           if (!platform.isUseless(entry.getName())) {
-            copy(source, entry, target);
+            copy(source, entry, destination);
           }
         }
       }
@@ -38,7 +38,7 @@ record SlimJar(Path jar, NativePlatform platform) {
     Files.move(slim, jar, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private static void copy(ZipFile source, ZipEntry entry, ZipOutputStream target)
+  private static void copy(ZipFile source, ZipEntry entry, ZipOutputStream destination)
       throws IOException {
     ZipEntry copy = new ZipEntry(entry.getName());
     copy.setTime(entry.getTime());
@@ -47,11 +47,11 @@ record SlimJar(Path jar, NativePlatform platform) {
       copy.setSize(entry.getSize());
       copy.setCrc(entry.getCrc());
     }
-    target.putNextEntry(copy);
+    destination.putNextEntry(copy);
     try (var in = source.getInputStream(entry)) {
-      in.transferTo(target);
+      in.transferTo(destination);
     }
-    target.closeEntry();
+    destination.closeEntry();
   }
 
   private static boolean isLarge(ZipEntry entry) {

@@ -6,7 +6,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.KafkaJournal;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -44,8 +44,8 @@ final class JournalObserver implements AutoCloseable {
     var unused = journal.start();
   }
 
-  private void onApplied(JournalEntry entry, EventVerdict verdict, RunRegistry registry) {
-    if (verdict.counted() && entry.event() instanceof RunEvent event) {
+  private void onApplied(JournalEntry entry, EventDecision decision, RunRegistry registry) {
+    if (decision.counted() && entry.event() instanceof RunEvent event) {
       boolean hadEnded = previous.find(event.runId()).map(Run::hasEnded).orElse(false);
       boolean hasEnded = registry.find(event.runId()).map(Run::hasEnded).orElse(true);
       if (hasEnded && !hadEnded) {

@@ -21,8 +21,8 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * Downloads a file. The data first goes to a temporary file in the target's folder, which gets the
- * target's name after the check has passed.
+ * Downloads a file. The data first goes to a temporary file in the destination's folder, which gets
+ * the destination's name after the check has passed.
  */
 final class FileDownload {
   private static final int BUFFER = 64 * 1024;
@@ -48,34 +48,35 @@ final class FileDownload {
   }
 
   /** Saves the file and returns the headers of the answer. */
-  HttpHeaders saveTo(Path target) {
+  HttpHeaders saveTo(Path destination) {
     HttpResponse<InputStream> answer = calls.exchange(call, BodyHandlers.ofInputStream());
     try (InputStream body = answer.body()) {
       if (answer.statusCode() != 200) {
         throw Refusal.of(call, answer, body.readNBytes(MAX_PROBLEM_BYTES));
       }
       long total = answer.headers().firstValueAsLong("Content-Length").orElse(-1);
-      store(body, total, target.toAbsolutePath());
+      store(body, total, destination.toAbsolutePath());
       return answer.headers();
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL,
-          "The file could not be saved to " + target + ": " + e.getMessage() + ".",
+          "The file could not be saved to " + destination + ": " + e.getMessage() + ".",
           e);
     }
   }
 
-  private void store(InputStream body, long total, Path target) throws IOException {
-    Path folder = target.getParent();
+  private void store(InputStream body, long total, Path destination) throws IOException {
+    Path folder = destination.getParent();
     if (folder == null || !Files.isDirectory(folder)) {
       throw new IOException("there is no folder " + folder);
     }
     // Files.createTempFile would create a file that only its owner can read, even after the move.
     Path part =
-        Files.createFile(folder.resolve("." + target.getFileName() + UUID.randomUUID() + ".part"));
+        Files.createFile(
+            folder.resolve("." + destination.getFileName() + UUID.randomUUID() + ".part"));
     try {
       check.check(part, copy(body, total, part));
-      move(part, target);
+      move(part, destination);
     } finally {
       Files.deleteIfExists(part);
     }
@@ -96,11 +97,12 @@ final class FileDownload {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  private static void move(Path part, Path target) throws IOException {
+  private static void move(Path part, Path destination) throws IOException {
     try {
-      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(
+          part, destination, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (AtomicMoveNotSupportedException e) {
-      Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(part, destination, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 

@@ -19,10 +19,10 @@ final class OnnxDownload {
   private OnnxDownload() {}
 
   /** Saves the zip that the master sends or, for a name that ends in .onnx, only the model. */
-  static void save(Calls calls, String model, Path target, TransferProgress progress) {
-    boolean onlyModel = target.toString().toLowerCase(Locale.ROOT).endsWith(".onnx");
+  static void save(Calls calls, String model, Path destination, TransferProgress progress) {
+    boolean onlyModel = destination.toString().toLowerCase(Locale.ROOT).endsWith(".onnx");
     FileDownload.Check check = (file, hash) -> check(file, onlyModel);
-    new FileDownload(calls, Call.of(Route.MODEL_ONNX, model), check, progress).saveTo(target);
+    new FileDownload(calls, Call.of(Route.MODEL_ONNX, model), check, progress).saveTo(destination);
   }
 
   private static void check(Path zip, boolean onlyModel) throws IOException {
@@ -37,14 +37,14 @@ final class OnnxDownload {
     }
   }
 
-  private static void unpack(Path file, Path target) throws IOException {
+  private static void unpack(Path file, Path destination) throws IOException {
     try (ZipFile zip = new ZipFile(file.toFile())) {
       ZipEntry entry = zip.getEntry(MODEL);
       if (entry == null) {
         throw new IOException("the answer has no " + MODEL);
       }
       try (InputStream in = zip.getInputStream(entry)) {
-        Files.copy(in, target);
+        Files.copy(in, destination);
       }
     }
   }

@@ -3,7 +3,7 @@ package io.trainyard.node;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -24,7 +24,7 @@ final class DroppedCheckpointFinder implements Journal.Listener {
   }
 
   @Override
-  public void applied(JournalEntry entry, EventVerdict verdict, RunRegistry registry) {
+  public void applied(JournalEntry entry, EventDecision decision, RunRegistry registry) {
     if (entry.event() instanceof RunEvent event) {
       Run before = previous.runs().get(event.runId());
       Run after = registry.runs().get(event.runId());

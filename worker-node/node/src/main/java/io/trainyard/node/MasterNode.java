@@ -159,8 +159,8 @@ final class MasterNode {
     shared
         .journal()
         .listen(
-            (entry, verdict, registry) ->
-                tickTask.runAfter(() -> core.onJournalEntry(entry, verdict, registry)));
+            (entry, decision, registry) ->
+                tickTask.runAfter(() -> core.onJournalEntry(entry, decision, registry)));
     HeartbeatReader heartbeats =
         new HeartbeatReader(
             shared.clients(),

@@ -27,7 +27,7 @@ import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.RunHistory;
 import io.trainyard.node.transfer.Exporter;
-import io.trainyard.node.transfer.ImportTarget;
+import io.trainyard.node.transfer.ImportDestination;
 import io.trainyard.node.transfer.Importer;
 import io.trainyard.node.weights.WeightsBlobs;
 import java.io.IOException;
@@ -45,7 +45,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Connects exports and imports to a master's stores. Thread-safe. */
-final class MasterTransfers implements ClusterImportExport, Exporter.ExportSource, ImportTarget {
+final class MasterTransfers
+    implements ClusterImportExport, Exporter.ExportSource, ImportDestination {
   /** The same limit as in the REST answers. */
   private static final int MAX_LOG_LINES = 10_000;
 

@@ -40,10 +40,10 @@ class DroppedCheckpointFinderTest {
 
   private void apply(JournalEvent event) {
     scenario.then(event);
-    assertThat(scenario.verdict().counted()).as("%s counts", event).isTrue();
+    assertThat(scenario.decision().counted()).as("%s counts", event).isTrue();
     finder.applied(
         new JournalEntry(scenario.registry().offset(), now, event),
-        scenario.verdict(),
+        scenario.decision(),
         scenario.registry());
   }
 

@@ -112,8 +112,8 @@ class SearchIT {
       sender = new KafkaRecordSender(clients.producer(id, Duration.ofSeconds(8)), id + "-send");
       MasterCore core = new MasterCore(id, dependencies());
       journal.listen(
-          (entry, verdict, registry) ->
-              thread.execute(() -> core.onJournalEntry(entry, verdict, registry)));
+          (entry, decision, registry) ->
+              thread.execute(() -> core.onJournalEntry(entry, decision, registry)));
       heartbeats =
           new HeartbeatReader(
               clients, (heartbeat, at) -> thread.execute(() -> core.onHeartbeat(heartbeat, at)));

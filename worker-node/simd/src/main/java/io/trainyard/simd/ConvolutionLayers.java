@@ -172,9 +172,9 @@ final class ConvolutionLayers implements Layer {
     return IntStream.range(0, rows * columns).map(i -> i % rows * columns + i / rows).toArray();
   }
 
-  private static void gather(float[] source, int[] order, float[] target) {
+  private static void gather(float[] source, int[] order, float[] destination) {
     for (int i = 0; i < order.length; i++) {
-      target[i] = source[order[i]];
+      destination[i] = source[order[i]];
     }
   }
 }

@@ -47,21 +47,21 @@ final class DropoutLayer implements Layer {
     return drop(error, error, pass);
   }
 
-  private Matrix drop(Matrix source, Matrix target, Pass pass) {
+  private Matrix drop(Matrix source, Matrix destination, Pass pass) {
     for (int item = 0; item < pass.items(); item++) {
       long place = ((long) layer << Integer.SIZE) + pass.firstItem() + item;
-      drop(source.row(item), target.row(item), new SplittableRandom(pass.seed() + place));
+      drop(source.row(item), destination.row(item), new SplittableRandom(pass.seed() + place));
     }
-    return target;
+    return destination;
   }
 
-  private void drop(float[] source, float[] target, SplittableRandom random) {
+  private void drop(float[] source, float[] destination, SplittableRandom random) {
     // A look-up instead of a condition, which the processor could not predict.
     float[] factors = {0, (float) (1 / kept)};
     long limit = (long) (kept * (1L << Integer.SIZE));
     for (int i = 0; i < numbers; i++) {
       long below = (Integer.toUnsignedLong(random.nextInt()) - limit) >>> 63;
-      target[i] = source[i] * factors[(int) below];
+      destination[i] = source[i] * factors[(int) below];
     }
   }
 }

@@ -36,12 +36,13 @@ final class Elementwise {
     }
   }
 
-  /** The target may be any of the other arrays. */
-  static void multiplyAdd(float[] left, float[] right, float[] terms, float[] target, int length) {
+  /** The destination may be any of the other arrays. */
+  static void multiplyAdd(
+      float[] left, float[] right, float[] terms, float[] destination, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, right, i);
       FloatVector term = FloatVector.fromArray(FLOATS, terms, i);
-      FloatVector.fromArray(FLOATS, left, i).fma(factor, term).intoArray(target, i);
+      FloatVector.fromArray(FLOATS, left, i).fma(factor, term).intoArray(destination, i);
     }
   }
 
@@ -71,13 +72,13 @@ final class Elementwise {
     }
   }
 
-  static void tanh(float[] source, float[] target, int from, int to) {
-    scaledTanh(source, target, from, to, 1, 0);
+  static void tanh(float[] source, float[] destination, int from, int to) {
+    scaledTanh(source, destination, from, to, 1, 0);
   }
 
   /** 1 / (1 + exp(-x)). */
-  static void logistic(float[] source, float[] target, int from, int to) {
-    scaledTanh(source, target, from, to, 0.5f, 0.5f);
+  static void logistic(float[] source, float[] destination, int from, int to) {
+    scaledTanh(source, destination, from, to, 0.5f, 0.5f);
   }
 
   /**
@@ -86,7 +87,7 @@ final class Elementwise {
    * the result. The Vector API's own function has other last bits once it is compiled.
    */
   private static void scaledTanh(
-      float[] source, float[] target, int from, int to, float scale, float offset) {
+      float[] source, float[] destination, int from, int to, float scale, float offset) {
     for (int i = from; i < to; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, source, i).mul(0.5f * scale);
       FloatVector limit = FloatVector.broadcast(FLOATS, SATURATION / 2);
@@ -97,7 +98,7 @@ final class Elementwise {
       p = p.fma(s, FloatVector.broadcast(FLOATS, 135135f)).mul(x);
       FloatVector q = s.mul(28f).add(3150f).fma(s, FloatVector.broadcast(FLOATS, 62370f));
       q = q.fma(s, FloatVector.broadcast(FLOATS, 135135f));
-      p.mul(q).div(p.fma(p, q.mul(q))).mul(2 * scale).add(offset).intoArray(target, i);
+      p.mul(q).div(p.fma(p, q.mul(q))).mul(2 * scale).add(offset).intoArray(destination, i);
     }
   }
 }

@@ -13,7 +13,7 @@ record LayerParameters(FloatBuffer network, int first) {
   }
 
   /** Copies parameters, counted from the layer's first one. */
-  void read(int parameter, float[] target, int to, int length) {
-    network.get(first + parameter, target, to, length);
+  void read(int parameter, float[] destination, int to, int length) {
+    network.get(first + parameter, destination, to, length);
   }
 }

@@ -71,15 +71,15 @@ final class Matrix {
     float[] row7 = source.row(Math.min(last, first + 7));
     int from = source.column();
     for (int i = 0; i < length; i++) {
-      float[] target = rows[i];
-      target[first] = row0[from + i];
-      target[first + 1] = row1[from + i];
-      target[first + 2] = row2[from + i];
-      target[first + 3] = row3[from + i];
-      target[first + 4] = row4[from + i];
-      target[first + 5] = row5[from + i];
-      target[first + 6] = row6[from + i];
-      target[first + 7] = row7[from + i];
+      float[] destination = rows[i];
+      destination[first] = row0[from + i];
+      destination[first + 1] = row1[from + i];
+      destination[first + 2] = row2[from + i];
+      destination[first + 3] = row3[from + i];
+      destination[first + 4] = row4[from + i];
+      destination[first + 5] = row5[from + i];
+      destination[first + 6] = row6[from + i];
+      destination[first + 7] = row7[from + i];
     }
   }
 

@@ -14,7 +14,7 @@ import java.nio.FloatBuffer;
  */
 final class ParameterUpdate implements GradientReceiver {
   /** The copies fit into the processor's first cache. */
-  private static final int STRETCH = 1024;
+  private static final int BLOCK = 1024;
 
   private final FloatBuffer parameters;
   private final FloatBuffer state;
@@ -23,9 +23,8 @@ final class ParameterUpdate implements GradientReceiver {
   private final Group[] groups;
   private final UpdateFormula[] ofWeights;
   private final UpdateFormula[] ofBiases;
-  private final float[] gradients = new float[STRETCH];
-  private final Numbers copy =
-      new Numbers(new float[STRETCH], 0, new float[2 * STRETCH], 0, STRETCH);
+  private final float[] gradients = new float[BLOCK];
+  private final Numbers copy = new Numbers(new float[BLOCK], 0, new float[2 * BLOCK], 0, BLOCK);
 
   ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
     this.parameters = parameters;
@@ -62,10 +61,10 @@ final class ParameterUpdate implements GradientReceiver {
       Numbers live = new Numbers(parameters.array(), parameter, state.array(), mean, square);
       formula.apply(gradient, from, live, inPlace);
     }
-    for (int done = inPlace; done < length; done += STRETCH) {
-      int stretch = Math.min(STRETCH, length - done);
-      System.arraycopy(gradient, from + done, gradients, 0, stretch);
-      updateCopy(formula, parameter + done, mean + done, square + done, stretch);
+    for (int done = inPlace; done < length; done += BLOCK) {
+      int block = Math.min(BLOCK, length - done);
+      System.arraycopy(gradient, from + done, gradients, 0, block);
+      updateCopy(formula, parameter + done, mean + done, square + done, block);
     }
   }
 
@@ -73,13 +72,13 @@ final class ParameterUpdate implements GradientReceiver {
     parameters.get(value, copy.values(), 0, length);
     state.get(mean, copy.state(), 0, length);
     if (hasSquares) {
-      state.get(square, copy.state(), STRETCH, length);
+      state.get(square, copy.state(), BLOCK, length);
     }
     formula.apply(gradients, 0, copy, length);
     parameters.put(value, copy.values(), 0, length);
     state.put(mean, copy.state(), 0, length);
     if (hasSquares) {
-      state.put(square, copy.state(), STRETCH, length);
+      state.put(square, copy.state(), BLOCK, length);
     }
   }
 }

@@ -15,7 +15,7 @@ final class WeightedPatches {
 
   private final int columns;
   private final int sourceRow;
-  private final int targetRow;
+  private final int destinationRow;
 
   /** Callers fill both directly, because a call for each patch would take longer than its sum. */
   final int[] starts;
@@ -24,12 +24,12 @@ final class WeightedPatches {
 
   /**
    * @param sourceRow the distance between two rows of a patch in the source
-   * @param targetRow the same in the target
+   * @param destinationRow the same in the destination
    */
-  WeightedPatches(int capacity, int columns, int sourceRow, int targetRow) {
+  WeightedPatches(int capacity, int columns, int sourceRow, int destinationRow) {
     this.columns = columns;
     this.sourceRow = sourceRow;
-    this.targetRow = targetRow;
+    this.destinationRow = destinationRow;
     this.starts = new int[capacity];
     this.factors = new float[capacity];
   }
@@ -43,13 +43,13 @@ final class WeightedPatches {
   }
 
   /** Adds the weighted sum of the first patches of the list to the patch at an index. */
-  void addTo(float[] target, int at, float[] source, int count) {
+  void addTo(float[] destination, int at, float[] source, int count) {
     for (int column = 0; count > 0 && column < columns; column += STRIP) {
-      addStrip(target, at + column, source, column, count);
+      addStrip(destination, at + column, source, column, count);
     }
   }
 
-  private void addStrip(float[] target, int at, float[] source, int column, int count) {
+  private void addStrip(float[] destination, int at, float[] source, int column, int count) {
     FloatVector a0 = FloatVector.zero(FLOATS);
     FloatVector b0 = a0;
     FloatVector c0 = a0;
@@ -74,20 +74,28 @@ final class WeightedPatches {
       b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
       c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
     }
-    int second = at + targetRow;
-    int third = second + targetRow;
-    FloatVector.fromArray(FLOATS, target, at).add(a0).intoArray(target, at);
-    FloatVector.fromArray(FLOATS, target, at + LANES).add(b0).intoArray(target, at + LANES);
-    FloatVector.fromArray(FLOATS, target, at + 2 * LANES).add(c0).intoArray(target, at + 2 * LANES);
-    FloatVector.fromArray(FLOATS, target, second).add(a1).intoArray(target, second);
-    FloatVector.fromArray(FLOATS, target, second + LANES).add(b1).intoArray(target, second + LANES);
-    FloatVector.fromArray(FLOATS, target, second + 2 * LANES)
+    int second = at + destinationRow;
+    int third = second + destinationRow;
+    FloatVector.fromArray(FLOATS, destination, at).add(a0).intoArray(destination, at);
+    FloatVector.fromArray(FLOATS, destination, at + LANES)
+        .add(b0)
+        .intoArray(destination, at + LANES);
+    FloatVector.fromArray(FLOATS, destination, at + 2 * LANES)
+        .add(c0)
+        .intoArray(destination, at + 2 * LANES);
+    FloatVector.fromArray(FLOATS, destination, second).add(a1).intoArray(destination, second);
+    FloatVector.fromArray(FLOATS, destination, second + LANES)
+        .add(b1)
+        .intoArray(destination, second + LANES);
+    FloatVector.fromArray(FLOATS, destination, second + 2 * LANES)
         .add(c1)
-        .intoArray(target, second + 2 * LANES);
-    FloatVector.fromArray(FLOATS, target, third).add(a2).intoArray(target, third);
-    FloatVector.fromArray(FLOATS, target, third + LANES).add(b2).intoArray(target, third + LANES);
-    FloatVector.fromArray(FLOATS, target, third + 2 * LANES)
+        .intoArray(destination, second + 2 * LANES);
+    FloatVector.fromArray(FLOATS, destination, third).add(a2).intoArray(destination, third);
+    FloatVector.fromArray(FLOATS, destination, third + LANES)
+        .add(b2)
+        .intoArray(destination, third + LANES);
+    FloatVector.fromArray(FLOATS, destination, third + 2 * LANES)
         .add(c2)
-        .intoArray(target, third + 2 * LANES);
+        .intoArray(destination, third + 2 * LANES);
   }
 }

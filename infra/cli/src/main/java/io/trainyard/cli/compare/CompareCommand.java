@@ -51,7 +51,7 @@ public final class CompareCommand extends ClusterCommand {
                     .filter(setting -> setting.key() == Setting.Key.DATASET)
                     .flatMap(setting -> setting.values().stream()));
     if (!json) {
-      ComparisonVerdict.of(comparison).ifPresent(text -> commandOutput.printWrapped(text, 0));
+      BestRunSentence.of(comparison).ifPresent(text -> commandOutput.printWrapped(text, 0));
     }
     commandOutput.printResult(
         json, comparison, new ComparisonText(comparison, datasets).lines(commandOutput.style()));

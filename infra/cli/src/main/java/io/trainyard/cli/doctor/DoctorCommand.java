@@ -5,9 +5,9 @@ import io.trainyard.cli.Console;
 import io.trainyard.cli.DesktopCommand;
 import io.trainyard.cli.ProgramVersion;
 import io.trainyard.cli.TerminalOutput;
+import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorChecks;
 import io.trainyard.localcluster.doctor.DoctorFinding;
-import io.trainyard.localcluster.doctor.Verdict;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,7 +46,7 @@ public final class DoctorCommand implements Callable<Integer> {
     String program = ProgramVersion.ofThisProcess().text();
     DoctorReport report =
         json ? report(program, commandOutput) : printFindings(program, commandOutput);
-    return report.verdict() == Verdict.FAILS ? ExitCode.SOFTWARE : ExitCode.OK;
+    return report.status() == CheckStatus.FAILS ? ExitCode.SOFTWARE : ExitCode.OK;
   }
 
   private DoctorReport report(String program, TerminalOutput commandOutput)

@@ -1,27 +1,27 @@
 package io.trainyard.cli.doctor;
 
+import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorFinding;
-import io.trainyard.localcluster.doctor.Verdict;
 import java.util.Comparator;
 import java.util.List;
 
 /**
  * The output of {@code doctor --json}.
  *
- * @param verdict the worst verdict of all checks
+ * @param status the worst status of all checks
  * @param program name and version
  */
-record DoctorReport(Verdict verdict, String program, List<DoctorFinding> checks) {
+record DoctorReport(CheckStatus status, String program, List<DoctorFinding> checks) {
   static DoctorReport of(String program, List<DoctorFinding> findings) {
-    Verdict worst =
+    CheckStatus worst =
         findings.stream()
-            .map(DoctorFinding::verdict)
+            .map(DoctorFinding::status)
             .max(Comparator.naturalOrder())
-            .orElse(Verdict.OK);
+            .orElse(CheckStatus.OK);
     return new DoctorReport(worst, program, List.copyOf(findings));
   }
 
-  long count(Verdict verdict) {
-    return checks.stream().filter(finding -> finding.verdict() == verdict).count();
+  long count(CheckStatus status) {
+    return checks.stream().filter(finding -> finding.status() == status).count();
   }
 }

@@ -2,8 +2,8 @@ package io.trainyard.cli.doctor;
 
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorFinding;
-import io.trainyard.localcluster.doctor.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ record DoctorText(Style style, boolean unicode, int width) {
     List<String> sentence = wrapped(Words.safe(finding.found()));
     List<String> lines = new ArrayList<>();
     String name = String.format("%-" + (INDENT - 4) + "s", finding.check());
-    lines.add("  " + mark(finding.verdict()) + " " + style.bold(name) + sentence.get(0));
+    lines.add("  " + mark(finding.status()) + " " + style.bold(name) + sentence.get(0));
     sentence.stream().skip(1).forEach(rest -> lines.add(" ".repeat(INDENT) + rest));
     @Nullable String remedy = finding.remedy();
     if (remedy != null) {
@@ -33,8 +33,8 @@ record DoctorText(Style style, boolean unicode, int width) {
   }
 
   String end(DoctorReport report) {
-    long failed = report.count(Verdict.FAILS);
-    long warnings = report.count(Verdict.WARNING);
+    long failed = report.count(CheckStatus.FAILS);
+    long warnings = report.count(CheckStatus.WARNING);
     if (failed > 0) {
       return style.alarm(failed == 1 ? "One check failed." : failed + " checks failed.")
           + " Follow the suggestions and run `trainyard doctor` again.";
@@ -46,8 +46,8 @@ record DoctorText(Style style, boolean unicode, int width) {
     return "Ready to train" + rest + ". Try `trainyard train cnn`.";
   }
 
-  private String mark(Verdict verdict) {
-    return switch (verdict) {
+  private String mark(CheckStatus status) {
+    return switch (status) {
       case OK -> style.good(unicode ? "✓" : "+");
       case WARNING -> style.caution("!");
       case FAILS -> style.alarm(unicode ? "✗" : "X");

@@ -60,7 +60,7 @@ final class EncoderFetchCommand extends ClusterCommand {
   public Integer call() throws InterruptedException {
     List<Encoder> named = names.stream().map(EncoderCommand::parse).distinct().toList();
     EncoderFolder source = from == null ? null : new EncoderFolder(from);
-    EncoderFolder target = to == null ? null : EncoderFolder.create(to);
+    EncoderFolder destination = to == null ? null : EncoderFolder.create(to);
     List<Encoder> wanted =
         source != null ? source.select(named) : named.isEmpty() ? List.of(Encoder.values()) : named;
     TerminalOutput output = context.terminal();
@@ -70,8 +70,8 @@ final class EncoderFetchCommand extends ClusterCommand {
     List<EncoderView> stored = new ArrayList<>();
     for (Encoder encoder : wanted) {
       stored.add(source == null ? transfer.fetch(encoder) : transfer.upload(encoder, source));
-      if (target != null) {
-        transfer.save(encoder, target);
+      if (destination != null) {
+        transfer.save(encoder, destination);
       }
       if (!json) {
         output.printSentence(sentence(encoder));

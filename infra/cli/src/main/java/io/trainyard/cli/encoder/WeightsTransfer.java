@@ -77,12 +77,13 @@ record WeightsTransfer(EncodersClient encoders, TerminalOutput output, boolean j
     }
   }
 
-  void save(Encoder encoder, EncoderFolder target) {
+  void save(Encoder encoder, EncoderFolder destination) {
     TransferProgressLine line = line("Saving " + encoder.key());
     try {
       encoder
           .files()
-          .forEach(file -> encoders.download(encoder.key(), file, target.placeFor(file), line));
+          .forEach(
+              file -> encoders.download(encoder.key(), file, destination.placeFor(file), line));
     } finally {
       line.clear();
     }

@@ -55,20 +55,20 @@ public final class ModelDownloadCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     ModelView view = ModelLookup.find(client, model);
-    Path target = output == null ? Path.of(fileName(view)) : output;
-    NewFileCheck.check(target, force);
+    Path destination = output == null ? Path.of(fileName(view)) : output;
+    NewFileCheck.check(destination, force);
     if (stored) {
-      client.models().download(view.id(), target, TransferProgress.NONE);
+      client.models().download(view.id(), destination, TransferProgress.NONE);
     } else {
-      client.models().downloadWithEncoder(view.id(), target, TransferProgress.NONE);
+      client.models().downloadWithEncoder(view.id(), destination, TransferProgress.NONE);
     }
     String text =
         "Model %s was saved as %s (%s)."
-            .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));
+            .formatted(view.id(), destination, QuantityFormat.bytes(destination.toFile().length()));
     context
         .terminal()
         .printSentences(
-            json, Map.of("modelId", view.id(), "file", target.toString()), List.of(text));
+            json, Map.of("modelId", view.id(), "file", destination.toString()), List.of(text));
     return ExitCode.OK;
   }
 

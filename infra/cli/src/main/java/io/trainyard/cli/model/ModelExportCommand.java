@@ -79,12 +79,12 @@ public final class ModelExportCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     ModelView view = ModelLookup.find(client, model);
-    Path target = output == null ? Path.of(fileName(view)) : output;
-    NewFileCheck.check(target, force);
-    client.models().downloadOnnx(view.id(), target, TransferProgress.NONE);
+    Path destination = output == null ? Path.of(fileName(view)) : output;
+    NewFileCheck.check(destination, force);
+    client.models().downloadOnnx(view.id(), destination, TransferProgress.NONE);
     String text =
         "Model %s was saved as %s (%s)."
-            .formatted(view.id(), target, QuantityFormat.bytes(target.toFile().length()));
+            .formatted(view.id(), destination, QuantityFormat.bytes(destination.toFile().length()));
     context
         .terminal()
         .printSentences(
@@ -93,15 +93,15 @@ public final class ModelExportCommand extends ClusterCommand {
                 "modelId",
                 view.id(),
                 "file",
-                target.toString(),
+                destination.toString(),
                 "format",
                 format.name().toLowerCase(Locale.ROOT)),
-            lacksTokenizer(view, target) ? List.of(text, TOKENIZER) : List.of(text));
+            lacksTokenizer(view, destination) ? List.of(text, TOKENIZER) : List.of(text));
     return ExitCode.OK;
   }
 
-  private static boolean lacksTokenizer(ModelView view, Path target) {
-    return target.toString().toLowerCase(Locale.ROOT).endsWith(".onnx")
+  private static boolean lacksTokenizer(ModelView view, Path destination) {
+    return destination.toString().toLowerCase(Locale.ROOT).endsWith(".onnx")
         && Encoder.of(view.hyperparameters())
             .filter(e -> e.input() == Encoder.Input.TEXTS)
             .isPresent();

@@ -45,16 +45,16 @@ public final class ReportCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     String id = RunLookup.find(client, run).runId();
-    Path target =
+    Path destination =
         output == null ? Path.of("report-" + id.replaceAll("[^\\w-]", "_") + ".html") : output;
-    NewFileCheck.check(target, force);
-    client.runs().downloadReport(id, target);
+    NewFileCheck.check(destination, force);
+    client.runs().downloadReport(id, destination);
     String text =
         "The report was saved as %s (%s). It can contain items of the data."
-            .formatted(target, QuantityFormat.bytes(target.toFile().length()));
+            .formatted(destination, QuantityFormat.bytes(destination.toFile().length()));
     context
         .terminal()
-        .printSentences(json, Map.of("runId", id, "file", target.toString()), List.of(text));
+        .printSentences(json, Map.of("runId", id, "file", destination.toString()), List.of(text));
     return ExitCode.OK;
   }
 }

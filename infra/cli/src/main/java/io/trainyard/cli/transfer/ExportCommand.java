@@ -81,8 +81,8 @@ public final class ExportCommand extends ClusterCommand {
     if (runs.isEmpty() && models.isEmpty() && datasets.isEmpty()) {
       throw new UsageException("Give runs, --model or --dataset to export.");
     }
-    Path target = output == null ? USUAL : output;
-    NewFileCheck.check(target, force);
+    Path destination = output == null ? USUAL : output;
+    NewFileCheck.check(destination, force);
     TrainyardClient client = context.client();
     List<String> named =
         models.stream().map(model -> ModelLookup.withoutLast(client, model)).toList();
@@ -92,24 +92,27 @@ public final class ExportCommand extends ClusterCommand {
         new TransferProgressLine(commandOutput, !json, "Exporting", "Checking the file ...");
     ExportIndex index;
     try {
-      index = client.transfers().export(what, target, line);
+      index = client.transfers().export(what, destination, line);
     } finally {
       line.clear();
     }
     if (json) {
-      commandOutput.printJson(report(index, target));
+      commandOutput.printJson(report(index, destination));
     } else {
       commandOutput.print(
           "Exported %s to %s (%s)."
-              .formatted(contents(index), target, QuantityFormat.bytes(target.toFile().length())));
+              .formatted(
+                  contents(index),
+                  destination,
+                  QuantityFormat.bytes(destination.toFile().length())));
     }
     return ExitCode.OK;
   }
 
-  private static Map<String, Object> report(ExportIndex index, Path target) {
+  private static Map<String, Object> report(ExportIndex index, Path destination) {
     Map<String, Object> report = new LinkedHashMap<>();
-    report.put("file", target.toString());
-    report.put("bytes", target.toFile().length());
+    report.put("file", destination.toString());
+    report.put("bytes", destination.toFile().length());
     report.put("runs", index.runs());
     report.put("datasets", index.datasets());
     return report;

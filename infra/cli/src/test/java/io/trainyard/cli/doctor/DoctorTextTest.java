@@ -3,8 +3,8 @@ package io.trainyard.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.cli.text.Style;
+import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorFinding;
-import io.trainyard.localcluster.doctor.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,13 +45,13 @@ class DoctorTextTest {
   }
 
   @Test
-  void summarizesTheWorstVerdict() {
+  void summarizesTheWorstStatus() {
     DoctorText text = new DoctorText(Style.PLAIN, true, 80);
 
     assertThat(text.end(report(GOOD))).isEqualTo("Ready to train. Try `trainyard train cnn`.");
     assertThat(text.end(report(SO_SO, GOOD))).startsWith("Ready to train, with one warning.");
     assertThat(text.end(report(BAD, SO_SO))).startsWith("One check failed.");
-    assertThat(report(SO_SO, BAD, GOOD).verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(report(SO_SO, BAD, GOOD).status()).isEqualTo(CheckStatus.FAILS);
   }
 
   private static DoctorReport report(DoctorFinding... findings) {

@@ -40,9 +40,9 @@ public record LocalClusterFolder(Path root) {
     Optional<Path> aside = Optional.empty();
     Path mark = root.resolve(FINGERPRINT_FILE);
     if (Files.exists(mark) && !Files.readString(mark, UTF_8).equals(fingerprint.text())) {
-      Path target =
+      Path destination =
           root.resolveSibling(root.getFileName() + ".old-" + STAMP.format(clock.instant()));
-      aside = Optional.of(Files.move(root, target));
+      aside = Optional.of(Files.move(root, destination));
     }
     PrivateFolder.create(root);
     PrivateFile.write(mark, fingerprint.text());

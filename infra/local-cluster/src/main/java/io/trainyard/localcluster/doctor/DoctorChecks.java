@@ -179,7 +179,7 @@ public final class DoctorChecks {
     try {
       return action.examine();
     } catch (IOException | LocalClusterException e) {
-      return new DoctorFinding(check, Verdict.FAILS, String.valueOf(e.getMessage()), null);
+      return new DoctorFinding(check, CheckStatus.FAILS, String.valueOf(e.getMessage()), null);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import org.jspecify.annotations.Nullable;
 
@@ -11,16 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param remedy a command that helps; null if nothing needs to be done
  */
 @JsonPropertyOrder({"check", "verdict", "found", "remedy"})
-public record DoctorFinding(String check, Verdict verdict, String found, @Nullable String remedy) {
+public record DoctorFinding(
+    String check,
+    @JsonProperty("verdict") CheckStatus status,
+    String found,
+    @Nullable String remedy) {
   public static DoctorFinding ok(String check, String found) {
-    return new DoctorFinding(check, Verdict.OK, found, null);
+    return new DoctorFinding(check, CheckStatus.OK, found, null);
   }
 
   public static DoctorFinding warning(String check, String found, @Nullable String remedy) {
-    return new DoctorFinding(check, Verdict.WARNING, found, remedy);
+    return new DoctorFinding(check, CheckStatus.WARNING, found, remedy);
   }
 
   public static DoctorFinding fails(String check, String found, String remedy) {
-    return new DoctorFinding(check, Verdict.FAILS, found, remedy);
+    return new DoctorFinding(check, CheckStatus.FAILS, found, remedy);
   }
 }

@@ -84,13 +84,13 @@ final class PortOwnerFinder {
 
   private static boolean holds(Path process, Set<String> sockets) {
     try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
-      return descriptors.anyMatch(descriptor -> sockets.contains(target(descriptor)));
+      return descriptors.anyMatch(descriptor -> sockets.contains(linkedTo(descriptor)));
     } catch (IOException | UncheckedIOException e) {
       return false; // The process belongs to another user or has just ended.
     }
   }
 
-  private static String target(Path descriptor) {
+  private static String linkedTo(Path descriptor) {
     try {
       return Files.readSymbolicLink(descriptor).toString();
     } catch (IOException e) {

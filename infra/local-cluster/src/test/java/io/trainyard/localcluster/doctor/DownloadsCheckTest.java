@@ -37,9 +37,9 @@ class DownloadsCheckTest {
 
       environment.put("SSL_CERT_FILE", proxy.authorityFile());
       assertThat(examine())
-          .extracting(DoctorFinding::verdict, DoctorFinding::found)
+          .extracting(DoctorFinding::status, DoctorFinding::found)
           .containsExactly(
-              Verdict.WARNING, "Cannot download encoders from mirror.test: it answered 404");
+              CheckStatus.WARNING, "Cannot download encoders from mirror.test: it answered 404");
 
       proxy.files.put("/facebook/dinov2-small/resolve/main/model.safetensors", new byte[1]);
       assertThat(examine())

@@ -17,13 +17,13 @@ class FolderChecksTest {
   @Test
   void warnsIfOtherUsersCanReadTheToken() throws IOException {
     TrainyardHome home = TrainyardHome.open(folder);
-    assertThat(new HomeFolderCheck(home).examine().verdict()).isEqualTo(Verdict.OK);
+    assertThat(new HomeFolderCheck(home).examine().status()).isEqualTo(CheckStatus.OK);
 
     Files.setPosixFilePermissions(home.tokenFile(), PosixFilePermissions.fromString("rw-r-----"));
 
     assertThat(new HomeFolderCheck(home).examine())
-        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
-        .containsExactly(Verdict.WARNING, "chmod 600 " + home.tokenFile());
+        .extracting(DoctorFinding::status, DoctorFinding::remedy)
+        .containsExactly(CheckStatus.WARNING, "chmod 600 " + home.tokenFile());
     assertThat(folder.toFile().list()).containsOnly("token", "auth-header");
   }
 
@@ -33,9 +33,9 @@ class FolderChecksTest {
     Path cache = Files.createDirectory(folder.resolve("cache"));
     assertThat(new MnistSourceCheck("", cache).examine().found()).contains("synthetic digits");
     assertThat(new MnistSourceCheck(named.toString(), cache).examine())
-        .extracting(DoctorFinding::verdict, DoctorFinding::found)
+        .extracting(DoctorFinding::status, DoctorFinding::found)
         .containsExactly(
-            Verdict.WARNING,
+            CheckStatus.WARNING,
             "TRAINYARD_MNIST_DIR names the folder "
                 + named
                 + ", which lacks train-images-idx3-ubyte.gz");
@@ -45,8 +45,8 @@ class FolderChecksTest {
       Files.createFile(cache.resolve(file.packed().replace("-idx", ".idx")));
     }
 
-    assertThat(new MnistSourceCheck(named.toString(), cache).examine().verdict())
-        .isEqualTo(Verdict.OK);
+    assertThat(new MnistSourceCheck(named.toString(), cache).examine().status())
+        .isEqualTo(CheckStatus.OK);
     assertThat(new MnistSourceCheck("", cache).examine().found())
         .isEqualTo("MNIST is in the cache " + cache);
   }

@@ -19,18 +19,18 @@ class PortsCheckTest {
   void warnsIfAnotherProgramUsesADocumentedPort() {
     DoctorFinding finding = check("", 5000);
 
-    assertThat(finding.verdict()).isEqualTo(Verdict.WARNING);
+    assertThat(finding.status()).isEqualTo(CheckStatus.WARNING);
     assertThat(finding.found())
         .isEqualTo("5000 (python3, pid 7) is in use; the local cluster takes other ports");
     assertThat(finding.remedy()).isEqualTo("trainyard up --port master-1=5010");
-    assertThat(check("").verdict()).isEqualTo(Verdict.OK);
+    assertThat(check("").status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
   void failsIfARequiredPortIsInUse() {
     DoctorFinding finding = check("any,master=5010", 5010);
 
-    assertThat(finding.verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(finding.status()).isEqualTo(CheckStatus.FAILS);
     assertThat(finding.found())
         .isEqualTo("5010 (python3, pid 7) is in use, but TRAINYARD_PORTS requires it for master-1");
     assertThat(finding.remedy()).isEqualTo("unset TRAINYARD_PORTS");

@@ -131,9 +131,9 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
   }
 
   /**
-   * Moves to an item of an epoch, in stretches of at most one batch.
+   * Moves to an item of an epoch, in steps of at most one batch.
    *
-   * @param stopped called before each stretch
+   * @param stopped called before each step
    * @return the stream from that item on; empty if stopped
    */
   Optional<ItemStream> seek(int wantedEpoch, long item, BooleanSupplier stopped)
@@ -158,12 +158,12 @@ public final class WorkerShareLearner implements ShareLearner, AutoCloseable {
     return Optional.of(open);
   }
 
-  private void skip(ItemStream open, long stretch) throws IOException {
-    if (timer.time(TrainingPhase.LOAD, () -> open.skip(stretch)) < stretch) {
+  private void skip(ItemStream open, long items) throws IOException {
+    if (timer.time(TrainingPhase.LOAD, () -> open.skip(items)) < items) {
       throw new IllegalArgumentException(
           "the data has fewer items than the training has already learned");
     }
-    position += stretch;
+    position += items;
   }
 
   @Override

@@ -52,8 +52,8 @@ public final class JournalRunStates {
    */
   void listen(Consumer<RunStateChange> onChange, Consumer<String> onOldEnd) {
     journal.listen(
-        (entry, verdict, registry) -> {
-          if (verdict.counted()
+        (entry, decision, registry) -> {
+          if (decision.counted()
               && entry.event() instanceof JournalEvent.RunEvent event
               && !changesNoState(event)) {
             registry.find(event.runId()).ifPresent(run -> report(run, entry, onChange, onOldEnd));

@@ -50,10 +50,10 @@ final class PastEventReader implements AutoCloseable {
   /** A record: its event, if it has one, and the cursor's offset after it. */
   record PastRecord(long at, long next, Optional<LiveEvent> event) {}
 
-  /** Reads records of each source, at least one if there is one before the target. */
-  Map<Integer, SourceEvents> read(List<Integer> sources, StreamCursor from, StreamCursor target) {
+  /** Reads records of each source, at least one if there is one before {@code until}. */
+  Map<Integer, SourceEvents> read(List<Integer> sources, StreamCursor from, StreamCursor until) {
     List<Integer> open =
-        new ArrayList<>(sources.stream().filter(p -> from.at(p) < target.at(p)).toList());
+        new ArrayList<>(sources.stream().filter(p -> from.at(p) < until.at(p)).toList());
     Map<Integer, Deque<PastRecord>> records = new HashMap<>();
     open.forEach(source -> records.put(source, new ArrayDeque<>()));
     List<Integer> requested = List.copyOf(open);
@@ -64,16 +64,15 @@ final class PastEventReader implements AutoCloseable {
     long deadline = System.nanoTime() + READ_NANOS;
     while (!open.isEmpty() && System.nanoTime() < deadline) {
       for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
-        add(record, records, target);
+        add(record, records, until);
       }
-      open.removeIf(source -> of(records, source).size() >= enough || reaches(source, target));
+      open.removeIf(source -> of(records, source).size() >= enough || reaches(source, until));
       requested.stream().filter(p -> !open.contains(p)).forEach(this::pause);
     }
     Map<Integer, SourceEvents> eventsBySource = new HashMap<>();
     for (Integer source : requested) {
       eventsBySource.put(
-          source,
-          new SourceEvents(of(records, source), reaches(source, target), target.at(source)));
+          source, new SourceEvents(of(records, source), reaches(source, until), until.at(source)));
     }
     return eventsBySource;
   }
@@ -81,9 +80,9 @@ final class PastEventReader implements AutoCloseable {
   private void add(
       ConsumerRecord<String, byte[]> record,
       Map<Integer, Deque<PastRecord>> records,
-      StreamCursor target) {
+      StreamCursor until) {
     int source = StreamSources.sourceOf(new TopicPartition(record.topic(), record.partition()));
-    if (record.offset() < target.at(source)) {
+    if (record.offset() < until.at(source)) {
       of(records, source)
           .add(
               new PastRecord(
@@ -95,8 +94,8 @@ final class PastEventReader implements AutoCloseable {
     return Objects.requireNonNull(records.get(source));
   }
 
-  private boolean reaches(int source, StreamCursor target) {
-    return consumer.position(StreamSources.partition(source)) >= target.at(source);
+  private boolean reaches(int source, StreamCursor until) {
+    return consumer.position(StreamSources.partition(source)) >= until.at(source);
   }
 
   private void pause(int source) {

@@ -105,9 +105,9 @@ final class SubscriptionCatchUp {
     StreamCursor from = stream.cursor();
     // Read before the end offsets, so that these include everything that an ended run has sent.
     boolean ended = hasEnded(scope);
-    Optional<StreamCursor> target =
+    Optional<StreamCursor> until =
         ended ? Optional.of(reader.bounds(scope.sources()).end()) : broadcaster.reached();
-    if (target.isEmpty()) {
+    if (until.isEmpty()) {
       return Result.NOTHING_YET;
     }
     RecentStateChanges.ChangesSince since =
@@ -116,7 +116,7 @@ final class SubscriptionCatchUp {
     List<LiveEvent> last = changes.stream().filter(e -> ended && e.endsRun()).toList();
     List<LiveEvent> earlier = changes.stream().filter(e -> !last.contains(e)).toList();
     Map<Integer, SourceEvents> eventsBySource =
-        reader.read(scope.telemetrySources(), from, target.get());
+        reader.read(scope.telemetrySources(), from, until.get());
     long journalNext = ended ? from.at(StreamSources.JOURNAL) : since.next();
     PastEventBatch batch = PastEventBatch.merge(from, eventsBySource, earlier, journalNext);
     stream.addPast(batch.events(), batch.after());

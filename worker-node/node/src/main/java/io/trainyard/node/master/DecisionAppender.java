@@ -61,7 +61,7 @@ final class DecisionAppender {
                             "{} was not appended: {}",
                             event.getClass().getSimpleName(),
                             failure.getMessage());
-                  } else if (applied.verdict().counted()) {
+                  } else if (applied.decision().counted()) {
                     onCounted.accept(applied.offset());
                   }
                 });

@@ -2,7 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunRegistry;
 import java.time.Instant;
@@ -67,7 +67,7 @@ public final class MasterCore {
   }
 
   /** Processes the next event that this node has applied. */
-  public void onJournalEntry(JournalEntry entry, EventVerdict verdict, RunRegistry registry) {
+  public void onJournalEntry(JournalEntry entry, EventDecision decision, RunRegistry registry) {
     dispatcher.onJournalEntry(entry, registry);
     searches.onJournalEntry(entry);
   }

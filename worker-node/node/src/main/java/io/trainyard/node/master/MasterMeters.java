@@ -17,7 +17,7 @@ import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.EndReasons;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -88,8 +88,8 @@ public final class MasterMeters implements Journal.Listener {
   }
 
   @Override
-  public void applied(JournalEntry entry, EventVerdict verdict, RunRegistry registry) {
-    if (!verdict.counted() || !(entry.event() instanceof RunEvent event) || !endsAttempt(event)) {
+  public void applied(JournalEntry entry, EventDecision decision, RunRegistry registry) {
+    if (!decision.counted() || !(entry.event() instanceof RunEvent event) || !endsAttempt(event)) {
       return;
     }
     registry

@@ -9,7 +9,7 @@ import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.RunRegistry;
 import java.util.concurrent.CompletionException;
 
@@ -37,16 +37,16 @@ final class RunRequestAppender {
       }
       throw e;
     }
-    if (applied.verdict() instanceof EventVerdict.Rejected rejected) {
+    if (applied.decision() instanceof EventDecision.Rejected rejected) {
       throw refusal(event, rejected);
     }
-    if (applied.verdict() instanceof EventVerdict.UnknownRun) {
+    if (applied.decision() instanceof EventDecision.UnknownRun) {
       throw RunErrors.notFound(event.runId());
     }
     return applied.registry();
   }
 
-  private static TrainyardException refusal(RunEvent event, EventVerdict.Rejected rejected) {
+  private static TrainyardException refusal(RunEvent event, EventDecision.Rejected rejected) {
     TrainyardException refusal =
         RunErrors.of(
             ErrorCode.ILLEGAL_TRANSITION,

@@ -23,7 +23,7 @@ import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.Search;
@@ -195,7 +195,7 @@ public final class SearchService implements Searches {
   }
 
   private static void requireCounted(Journal.AppliedEvent applied) {
-    if (applied.verdict() instanceof EventVerdict.Ignored ignored) {
+    if (applied.decision() instanceof EventDecision.Ignored ignored) {
       throw new TrainyardException(
           ErrorCode.ILLEGAL_TRANSITION, "This is not possible: " + ignored.why() + ".");
     }

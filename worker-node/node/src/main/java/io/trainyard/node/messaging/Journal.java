@@ -1,7 +1,7 @@
 package io.trainyard.node.messaging;
 
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunRegistry;
 import java.util.concurrent.CompletableFuture;
@@ -46,11 +46,11 @@ public interface Journal {
   boolean needsUpgrade();
 
   /** The offset and the effect of an event. */
-  record AppliedEvent(long offset, EventVerdict verdict, RunRegistry registry) {}
+  record AppliedEvent(long offset, EventDecision decision, RunRegistry registry) {}
 
   /** Notified of each applied event. */
   @FunctionalInterface
   interface Listener {
-    void applied(JournalEntry entry, EventVerdict verdict, RunRegistry registry);
+    void applied(JournalEntry entry, EventDecision decision, RunRegistry registry);
   }
 }

@@ -3,7 +3,7 @@ package io.trainyard.node.messaging;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
@@ -158,23 +158,23 @@ final class JournalReader implements AutoCloseable {
       return;
     }
     registry = transition.registry();
-    if (firstOffset > 0 && transition.verdict() instanceof EventVerdict.UnknownRun) {
+    if (firstOffset > 0 && transition.decision() instanceof EventDecision.UnknownRun) {
       // The run was submitted before the first offset, and ended after it.
       completeFrom = entry.offset() + 1;
     }
     for (Journal.Listener listener : listeners) {
-      notify(listener, entry, transition.verdict());
+      notify(listener, entry, transition.decision());
     }
     // This node appends no event before it has caught up.
     waiters.applied(
-        new Journal.AppliedEvent(entry.offset(), transition.verdict(), transition.registry()),
+        new Journal.AppliedEvent(entry.offset(), transition.decision(), transition.registry()),
         caughtUp.isDone());
   }
 
   /** A failing listener must not stop the reader. */
-  private void notify(Journal.Listener listener, JournalEntry entry, EventVerdict verdict) {
+  private void notify(Journal.Listener listener, JournalEntry entry, EventDecision decision) {
     try {
-      listener.applied(entry, verdict, registry);
+      listener.applied(entry, decision, registry);
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).addKeyValue("offset", entry.offset()).log("a listener failed");
     }
@@ -193,7 +193,7 @@ final class JournalReader implements AutoCloseable {
               skippedRecords.incrementAndGet());
     }
     waiters.applied(
-        new Journal.AppliedEvent(offset, new EventVerdict.Ignored("not readable"), registry),
+        new Journal.AppliedEvent(offset, new EventDecision.Ignored("not readable"), registry),
         caughtUp.isDone());
   }
 

@@ -22,14 +22,14 @@ import java.util.Optional;
 public final class JournalReducer {
   private JournalReducer() {}
 
-  /** The new registry and the verdict on the event. */
-  public record Transition(RunRegistry registry, EventVerdict verdict) {
+  /** The new registry and the decision on the event. */
+  public record Transition(RunRegistry registry, EventDecision decision) {
     static Transition counted(RunRegistry registry) {
-      return new Transition(registry, new EventVerdict.Counted());
+      return new Transition(registry, new EventDecision.Counted());
     }
 
     static Transition ignored(RunRegistry registry, String why) {
-      return new Transition(registry, new EventVerdict.Ignored(why));
+      return new Transition(registry, new EventDecision.Ignored(why));
     }
   }
 
@@ -53,7 +53,7 @@ public final class JournalReducer {
     }
     return next.find(((RunEvent) event).runId())
         .map(run -> applyToRun(new RunEventContext(next, run, entry)))
-        .orElseGet(() -> new Transition(next, new EventVerdict.UnknownRun()));
+        .orElseGet(() -> new Transition(next, new EventDecision.UnknownRun()));
   }
 
   private static Transition applyToRun(RunEventContext context) {

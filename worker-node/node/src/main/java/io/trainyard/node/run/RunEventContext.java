@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event and the run it concerns: the input of the rules, with a method for each verdict.
+ * An event and the run it concerns: the input of the rules, with a method for each decision.
  *
  * @param registry the registry at the event's offset
  */
@@ -27,7 +27,7 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
 
   /** The run's state does not allow the user's request. */
   Transition rejected(String why) {
-    return new Transition(registry, new EventVerdict.Rejected(run.state(), why));
+    return new Transition(registry, new EventDecision.Rejected(run.state(), why));
   }
 
   /** The event counts, and the run waits for a slot. */

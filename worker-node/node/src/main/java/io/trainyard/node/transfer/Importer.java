@@ -41,7 +41,7 @@ public final class Importer {
   private static final int MAX_LINE_BYTES = 1 << 17;
 
   private final Journal journal;
-  private final ImportTarget target;
+  private final ImportDestination destination;
 
   /**
    * Held from the first write for a run until its event in the journal. An import that fails
@@ -50,9 +50,9 @@ public final class Importer {
    */
   private final Lock importLock = new ReentrantLock();
 
-  public Importer(Journal journal, ImportTarget target) {
+  public Importer(Journal journal, ImportDestination destination) {
     this.journal = journal;
-    this.target = target;
+    this.destination = destination;
   }
 
   /** Imports a file. Importing it again changes nothing. */
@@ -75,7 +75,7 @@ public final class Importer {
       }
       importWeights(export, encoders);
       List<ImportedDataset> stored = datasets.stream().map(this::importDataset).toList();
-      RunImporter runImporter = new RunImporter(journal, target, export, validator);
+      RunImporter runImporter = new RunImporter(journal, destination, export, validator);
       List<ImportedRun> imported = new ArrayList<>();
       // Imports parents first, as their children refer to them by their new ids.
       runs.sort(Comparator.comparing(CheckedRun::submittedAt));
@@ -90,14 +90,14 @@ public final class Importer {
   private void importWeights(ExportReader export, Set<Encoder> encoders) throws IOException {
     List<WeightsFile> checked = new ArrayList<>();
     for (Encoder encoder : encoders) {
-      for (WeightsFile file : target.missingWeights(encoder)) {
+      for (WeightsFile file : destination.missingWeights(encoder)) {
         if (export.hasIntact(file)) {
           checked.add(file);
         }
       }
     }
     for (WeightsFile file : checked) {
-      target.putWeights(file, out -> export.copyBlob(file.sha256(), out));
+      destination.putWeights(file, out -> export.copyBlob(file.sha256(), out));
     }
   }
 
@@ -157,7 +157,7 @@ public final class Importer {
   }
 
   private ImportedDataset importDataset(ImportableDataset dataset) {
-    StoreAnswer stored = target.importDataset(dataset);
+    StoreAnswer stored = destination.importDataset(dataset);
     boolean present = stored.status().equals(ImportAnswer.PRESENT);
     return new ImportedDataset(
         present ? ImportAnswer.PRESENT : ImportAnswer.IMPORTED, stored.id(), stored.name());

@@ -79,7 +79,7 @@ final class RunImportValidator {
         "has a run that is too large for the journal");
     JournalEntry first = new JournalEntry(0, view.submittedAt(), event);
     require(
-        JournalReducer.apply(RunRegistry.EMPTY, first).verdict().counted(),
+        JournalReducer.apply(RunRegistry.EMPTY, first).decision().counted(),
         "has a run that ended in an unknown way");
     require(
         (view.result() != null) == (view.state() == RunState.SUCCEEDED),

@@ -42,15 +42,18 @@ final class RunImporter {
   private static final int ID_LENGTH = 16;
 
   private final Journal journal;
-  private final ImportTarget target;
+  private final ImportDestination destination;
   private final ExportReader export;
   private final RunImportValidator validator;
   private final Map<String, String> importedIds = new HashMap<>();
 
   RunImporter(
-      Journal journal, ImportTarget target, ExportReader export, RunImportValidator validator) {
+      Journal journal,
+      ImportDestination destination,
+      ExportReader export,
+      RunImportValidator validator) {
     this.journal = journal;
-    this.target = target;
+    this.destination = destination;
     this.export = export;
     this.validator = validator;
   }
@@ -63,12 +66,12 @@ final class RunImporter {
     }
     storeBlobAndHistory(run, importId.runId());
     Journal.AppliedEvent applied = append(new Imported(importId.runId(), parent(run.view()), run));
-    if (applied.verdict().counted()) {
+    if (applied.decision().counted()) {
       return answer(ImportAnswer.IMPORTED, run, importId.runId(), applied.registry());
     }
     if (!applied.registry().isIdTaken(importId.runId())) {
       throw new TrainyardException(
-          ErrorCode.INTERNAL, "The journal rejected the run: " + applied.verdict() + ".");
+          ErrorCode.INTERNAL, "The journal rejected the run: " + applied.decision() + ".");
     }
     // Another import of the same file was first, so the run exists.
     return importRun(run);
@@ -118,9 +121,12 @@ final class RunImporter {
         storeBlob(run, blob, id);
       }
       appendInBatches(
-          ExportIndex.metrics(exported), Metric.class, p -> p.ofRun(id), target::appendMetrics);
+          ExportIndex.metrics(exported),
+          Metric.class,
+          p -> p.ofRun(id),
+          destination::appendMetrics);
       appendInBatches(
-          ExportIndex.logs(exported), LogLine.class, l -> l.ofRun(id), target::appendLogs);
+          ExportIndex.logs(exported), LogLine.class, l -> l.ofRun(id), destination::appendLogs);
     } catch (IOException | RuntimeException e) {
       removeHistory(id, e);
       throw e;
@@ -132,7 +138,7 @@ final class RunImporter {
       return; // Another master has imported the run meanwhile: keep its data.
     }
     try {
-      target.removeHistory(id);
+      destination.removeHistory(id);
     } catch (TrainyardException e) {
       // The data is invisible, and another import of the file writes the same.
       why.addSuppressed(e);
@@ -144,7 +150,7 @@ final class RunImporter {
     try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
       // Maps the file instead of reading it: a model may be larger than the memory of a master.
       ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-      target.put(RunImportValidator.blobKind(run.view()), bytes, id);
+      destination.put(RunImportValidator.blobKind(run.view()), bytes, id);
     } finally {
       Files.delete(copy);
     }

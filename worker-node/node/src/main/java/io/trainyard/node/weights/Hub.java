@@ -40,7 +40,7 @@ public final class Hub {
     this.downloader = downloader.withPatience(PATIENCE);
   }
 
-  void download(WeightsFile file, Path target, Download.Progress progress)
+  void download(WeightsFile file, Path destination, Download.Progress progress)
       throws WeightsUnavailableException, InterruptedException {
     Download.Check check = part -> WeightsFolder.matches(file, part);
     request(
@@ -49,7 +49,9 @@ public final class Hub {
         address ->
             downloader
                 .withToken(address, token)
-                .fetch(new Download(address, target, file.bytes(), file.bytes(), check), progress));
+                .fetch(
+                    new Download(address, destination, file.bytes(), file.bytes(), check),
+                    progress));
   }
 
   /** Throws, within a few seconds, unless the hub begins to send the file. */

@@ -69,7 +69,7 @@ public final class WorkerCore {
     this.taskClaimer = new TaskClaimer(context, owner, slot, this::startAttempt);
     dependencies
         .journal()
-        .listen((entry, verdict, registry) -> executor.execute(() -> registryChanged(registry)));
+        .listen((entry, decision, registry) -> executor.execute(() -> registryChanged(registry)));
   }
 
   /** Starts the heartbeats; no run is accepted before {@link #open}. */

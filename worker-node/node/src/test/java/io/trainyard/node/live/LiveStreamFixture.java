@@ -88,8 +88,8 @@ final class LiveStreamFixture implements AutoCloseable {
 
   Journal.AppliedEvent append(JournalEvent event) throws Exception {
     Journal.AppliedEvent appliedEvent = journal.append(event).get(10, TimeUnit.SECONDS);
-    if (!appliedEvent.verdict().counted()) {
-      throw new IllegalStateException(event + ": " + appliedEvent.verdict());
+    if (!appliedEvent.decision().counted()) {
+      throw new IllegalStateException(event + ": " + appliedEvent.decision());
     }
     return appliedEvent;
   }

@@ -29,7 +29,7 @@ public final class InMemoryJournal implements Journal {
     }
     scenario.then(event);
     return CompletableFuture.completedFuture(
-        new AppliedEvent(scenario.registry().offset(), scenario.verdict(), scenario.registry()));
+        new AppliedEvent(scenario.registry().offset(), scenario.decision(), scenario.registry()));
   }
 
   @Override

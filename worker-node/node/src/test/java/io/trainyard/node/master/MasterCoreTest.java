@@ -336,7 +336,7 @@ class MasterCoreTest {
     scenario.then(event);
     long offset = scenario.registry().offset();
     core.onJournalEntry(
-        new JournalEntry(offset, Instant.EPOCH, event), scenario.verdict(), scenario.registry());
+        new JournalEntry(offset, Instant.EPOCH, event), scenario.decision(), scenario.registry());
   }
 
   /** Ticks once a second; probes return within that second. */

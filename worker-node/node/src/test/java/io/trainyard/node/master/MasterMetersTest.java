@@ -84,7 +84,7 @@ class MasterMetersTest {
     scenario.then(event);
     meters.applied(
         new JournalEntry(scenario.registry().offset(), Instant.EPOCH, event),
-        scenario.verdict(),
+        scenario.decision(),
         scenario.registry());
   }
 

@@ -326,7 +326,7 @@ class MessagingIT {
 
   private static long append(KafkaJournal journal, JournalEvent event) {
     Journal.AppliedEvent appliedEvent = journal.append(event).join();
-    assertThat(appliedEvent.verdict().counted()).as(event.getClass().getSimpleName()).isTrue();
+    assertThat(appliedEvent.decision().counted()).as(event.getClass().getSimpleName()).isTrue();
     return appliedEvent.offset();
   }
 

@@ -34,22 +34,22 @@ class CheckpointRulesTest {
     scenario.running("a", one).then(saved(1, 10));
 
     scenario.then(saved(1, 10));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     scenario.then(saved(1, 9));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
 
     scenario.then(saved(1, 11));
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
   }
 
   @Test
   void checkpointCountsOnlyFromTheOwnerAndAfterStarted() {
     scenario.submitted("a").opened("a", 1).then(new Claimed("a", 1, one)).then(saved(1, 10));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
 
     scenario.then(new Started("a", 1, one, 0, RunScenario.START, RunScenario.START));
     scenario.then(new CheckpointSaved("a", 1, new Owner("worker-1", 77), checkpoint(10, null)));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
   }
 
   @Test
@@ -74,7 +74,7 @@ class CheckpointRulesTest {
 
     scenario.then(saved(2, 25));
 
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
     assertThat(scenario.run("a").resumeCheckpoint()).get().returns(25L, Checkpoint::iteration);
   }
 
@@ -194,7 +194,7 @@ class CheckpointRulesTest {
 
     startedAgain(1, 50);
     scenario.then(saved(1, 50));
-    assertThat(scenario.verdict().counted()).as("not beyond its starting point").isFalse();
+    assertThat(scenario.decision().counted()).as("not beyond its starting point").isFalse();
     scenario.then(saved(1, 60));
 
     assertThat(scenario.run("a").resumeCheckpoint()).get().returns(60L, Checkpoint::iteration);

@@ -33,7 +33,7 @@ class ImportRulesTest {
 
     here.then(new Imported("a", null, run));
 
-    assertThat(here.verdict().counted()).isTrue();
+    assertThat(here.decision().counted()).isTrue();
     RunView view = RunViews.of(here.run("a"), null, null);
     assertThat(view.result()).isEqualTo(run.view().result());
     assertThat(view.since()).isEqualTo(run.view().since());
@@ -64,18 +64,18 @@ class ImportRulesTest {
   void onlyANewRunIdIsImported() {
     here.submitted("a");
     here.then(new Imported("a", null, succeeded()));
-    assertThat(here.verdict()).isEqualTo(new EventVerdict.Ignored("the run id is taken"));
+    assertThat(here.decision()).isEqualTo(new EventDecision.Ignored("the run id is taken"));
     assertThat(here.run("a").phase()).isInstanceOf(RunPhase.Queued.class);
 
     here.then(new CancelRequested("a")).then(new Removed("a"));
     here.then(new Imported("a", null, succeeded()));
-    assertThat(here.verdict()).isEqualTo(new EventVerdict.Ignored("the run id is taken"));
+    assertThat(here.decision()).isEqualTo(new EventDecision.Ignored("the run id is taken"));
 
     here.then(new Imported("b", new Lineage("a", Lineage.Kind.CLONE), succeeded()));
-    assertThat(here.verdict().counted()).isTrue();
+    assertThat(here.decision().counted()).isTrue();
     assertThat(here.run("b").submission().parent()).isEqualTo(new Lineage("a", Lineage.Kind.CLONE));
     here.then(new Imported("b", null, succeeded()));
-    assertThat(here.verdict().counted()).isFalse();
+    assertThat(here.decision().counted()).isFalse();
   }
 
   @Test
@@ -84,7 +84,7 @@ class ImportRulesTest {
 
     here.then(new Imported("a", null, there.ended("a", null)));
 
-    assertThat(here.verdict()).isInstanceOf(EventVerdict.Ignored.class);
+    assertThat(here.decision()).isInstanceOf(EventDecision.Ignored.class);
     assertThat(here.registry().runs()).isEmpty();
   }
 

@@ -29,21 +29,21 @@ class JournalReducerTest {
   void firstSubmissionOfAnIdCounts() {
     scenario.submitted("a").then(Submitted.of("a", RunScenario.spec(), "other"));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").submission().requestHash()).isEqualTo("hash");
   }
 
   @Test
   void attemptIsOpenedOnlyWithTheNextNumberAndOnlyOnce() {
     scenario.submitted("a").opened("a", 2);
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
 
     scenario.opened("a", 1);
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.STARTING);
 
     scenario.opened("a", 2);
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
   }
 
   @Test
@@ -54,7 +54,7 @@ class JournalReducerTest {
 
     scenario.then(new Claimed("a", 1, one));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").phase())
         .isInstanceOfSatisfying(
             RunPhase.Owned.class, owned -> assertThat(owned.owner()).isEqualTo(two));
@@ -67,7 +67,7 @@ class JournalReducerTest {
 
     scenario.then(new Claimed("a", 1, one));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.QUEUED);
   }
 
@@ -87,11 +87,11 @@ class JournalReducerTest {
     scenario.submitted("a").opened("a", 1).then(new Claimed("a", 1, one));
 
     scenario.then(new Succeeded("a", 1, one, RunScenario.result()));
-    assertThat(scenario.verdict().counted()).as("before its Started").isFalse();
+    assertThat(scenario.decision().counted()).as("before its Started").isFalse();
 
     scenario.then(new Started("a", 1, one, 0, RunScenario.START, RunScenario.START));
     scenario.then(new Succeeded("a", 1, zombie, RunScenario.result()));
-    assertThat(scenario.verdict().counted()).as("from an older process").isFalse();
+    assertThat(scenario.decision().counted()).as("from an older process").isFalse();
 
     scenario.then(new Succeeded("a", 1, one, RunScenario.result()));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.SUCCEEDED);
@@ -105,7 +105,7 @@ class JournalReducerTest {
         .running("a", one)
         .then(new Started("a", 1, one, 7, RunScenario.START, RunScenario.START));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
   }
 
   @Test
@@ -116,7 +116,7 @@ class JournalReducerTest {
 
     scenario.opened("a", 2).then(new Succeeded("a", 1, one, RunScenario.result()));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.STARTING);
   }
 
@@ -127,7 +127,7 @@ class JournalReducerTest {
 
     scenario.then(new AttemptLost("a", 1, new Owner("worker-1", 99), "gone"));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.RUNNING);
   }
 
@@ -170,7 +170,7 @@ class JournalReducerTest {
     scenario.submitted("b").opened("b", 1).then(new CancelRequested("b"));
     scenario.then(new Claimed("b", 1, one));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.run("b").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.registry().queued()).isEmpty();
@@ -215,23 +215,23 @@ class JournalReducerTest {
     scenario.running("a", one).then(new Succeeded("a", 1, one, RunScenario.result()));
 
     scenario.then(new Failed("a", 1, one, DISK, 1));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
 
     scenario.then(new CancelRequested("a"));
-    assertThat(scenario.verdict())
-        .isEqualTo(new EventVerdict.Rejected(RunState.SUCCEEDED, "the run has ended"));
+    assertThat(scenario.decision())
+        .isEqualTo(new EventDecision.Rejected(RunState.SUCCEEDED, "the run has ended"));
   }
 
   @Test
   void idOfARemovedRunStaysTaken() {
     scenario.submitted("a").then(new Removed("a"));
-    assertThat(scenario.verdict()).isInstanceOf(EventVerdict.Rejected.class);
+    assertThat(scenario.decision()).isInstanceOf(EventDecision.Rejected.class);
 
     scenario.then(new CancelRequested("a")).then(new Removed("a"));
     assertThat(scenario.registry().find("a")).isEmpty();
 
     scenario.submitted("a");
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
   }
 
   @Test
@@ -243,14 +243,14 @@ class JournalReducerTest {
     assertThat(scenario.run("a").modelRemoved()).isTrue();
 
     scenario.then(new ModelRemoved("a", "m"));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
   }
 
   @Test
   void eventOfAnUnknownRunChangesNothing() {
     scenario.then(new CancelRequested("nobody"));
 
-    assertThat(scenario.verdict()).isEqualTo(new EventVerdict.UnknownRun());
+    assertThat(scenario.decision()).isEqualTo(new EventDecision.UnknownRun());
     assertThat(scenario.registry().runs()).isEmpty();
   }
 }

@@ -30,7 +30,7 @@ class ModelRulesTest {
 
     scenario.then(new ModelLabelled("b", "production"));
 
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
     assertThat(scenario.registry().labelsOf("a")).containsExactly("best");
     assertThat(scenario.registry().labelsOf("b")).containsExactly("production");
   }
@@ -40,22 +40,22 @@ class ModelRulesTest {
     scenario.then(new ModelLabelled("a", "production"));
 
     scenario.then(new ModelUnlabelled("b", "production"));
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     scenario.then(new ModelUnlabelled("a", "production"));
 
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
     assertThat(scenario.registry().labels()).isEmpty();
   }
 
   @Test
   void runWithoutAModelCannotBeLabelled() {
     scenario.submitted("waits").then(new ModelLabelled("waits", "production"));
-    assertThat(scenario.verdict())
-        .isEqualTo(new EventVerdict.Rejected(RunState.QUEUED, "it has no model to be labelled"));
+    assertThat(scenario.decision())
+        .isEqualTo(new EventDecision.Rejected(RunState.QUEUED, "it has no model to be labelled"));
 
     scenario.then(new ModelRemoved("a", "m")).then(new ModelLabelled("a", "production"));
 
-    assertThat(scenario.verdict()).isInstanceOf(EventVerdict.Rejected.class);
+    assertThat(scenario.decision()).isInstanceOf(EventDecision.Rejected.class);
     assertThat(scenario.registry().labels()).isEmpty();
   }
 
@@ -64,11 +64,11 @@ class ModelRulesTest {
     scenario.then(new ModelLabelled("a", "production"));
 
     scenario.then(new ModelRemoved("a", "m"));
-    assertThat(scenario.verdict())
+    assertThat(scenario.decision())
         .isEqualTo(
-            new EventVerdict.Rejected(RunState.SUCCEEDED, "its model is labelled production"));
+            new EventDecision.Rejected(RunState.SUCCEEDED, "its model is labelled production"));
     scenario.then(new Removed("a"));
-    assertThat(scenario.verdict()).isInstanceOf(EventVerdict.Rejected.class);
+    assertThat(scenario.decision()).isInstanceOf(EventDecision.Rejected.class);
     assertThat(scenario.run("a").hasModel()).isTrue();
 
     scenario.then(new ModelUnlabelled("a", "production")).then(new ModelRemoved("a", "m"));

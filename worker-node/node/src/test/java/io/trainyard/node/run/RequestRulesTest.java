@@ -47,7 +47,7 @@ class RequestRulesTest {
 
     scenario.then(new Claimed("a", 1, one));
 
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSED);
   }
 
@@ -81,10 +81,10 @@ class RequestRulesTest {
   @Test
   void pausedRunIsNotOpenedUntilItIsResumed() {
     scenario.submitted("a").then(new PauseRequested("a")).opened("a", 1);
-    assertThat(scenario.verdict().counted()).isFalse();
+    assertThat(scenario.decision().counted()).isFalse();
 
     scenario.then(new ResumeRequested("a")).opened("a", 1);
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
   }
 
   @Test
@@ -273,11 +273,11 @@ class RequestRulesTest {
     assertThat(scenario.run("a").steering().pending()).hasSize(2);
 
     scenario.then(new SteerApplied("a", 1, one, first, 4));
-    assertThat(scenario.verdict().counted()).isTrue();
+    assertThat(scenario.decision().counted()).isTrue();
     scenario.then(new SteerApplied("a", 1, one, first, 5));
-    assertThat(scenario.verdict().counted()).as("a second time").isFalse();
+    assertThat(scenario.decision().counted()).as("a second time").isFalse();
     scenario.then(new SteerApplied("a", 1, new Owner("worker-1", 77), second, 5));
-    assertThat(scenario.verdict().counted()).as("by another process").isFalse();
+    assertThat(scenario.decision().counted()).as("by another process").isFalse();
 
     assertThat(scenario.run("a").steering().pending())
         .singleElement()
@@ -313,7 +313,7 @@ class RequestRulesTest {
   private void assertRejected(RunEvent event) {
     Run before = scenario.run(event.runId());
     scenario.then(event);
-    assertThat(scenario.verdict()).as("%s", event).isInstanceOf(EventVerdict.Rejected.class);
+    assertThat(scenario.decision()).as("%s", event).isInstanceOf(EventDecision.Rejected.class);
     assertThat(scenario.run(event.runId())).isEqualTo(before);
   }
 }

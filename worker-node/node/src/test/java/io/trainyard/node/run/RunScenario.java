@@ -29,14 +29,14 @@ public final class RunScenario {
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
   private RunRegistry registry = RunRegistry.EMPTY;
-  private EventVerdict verdict = new EventVerdict.Ignored("no event so far");
+  private EventDecision decision = new EventDecision.Ignored("no event so far");
 
   public RunScenario then(JournalEvent event) {
     long offset = registry.offset() + 1;
     JournalReducer.Transition transition =
         JournalReducer.apply(registry, new JournalEntry(offset, NOON.plusSeconds(offset), event));
     registry = transition.registry();
-    verdict = transition.verdict();
+    decision = transition.decision();
     return this;
   }
 
@@ -44,8 +44,8 @@ public final class RunScenario {
     return registry;
   }
 
-  public EventVerdict verdict() {
-    return verdict;
+  public EventDecision decision() {
+    return decision;
   }
 
   public Run run(String id) {

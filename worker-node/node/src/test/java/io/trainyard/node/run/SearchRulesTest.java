@@ -32,16 +32,16 @@ class SearchRulesTest {
   @Test
   void aTrialCountsOnlyIfItIsTheNextOfARunningSearch() {
     submit("a", 2);
-    assertThat(journal.verdict().counted()).isFalse();
+    assertThat(journal.decision().counted()).isFalse();
     submit("a", 1);
-    assertThat(journal.verdict().counted()).isTrue();
+    assertThat(journal.decision().counted()).isTrue();
     submit("b", 1);
-    assertThat(journal.verdict().counted()).as("another master was first").isFalse();
+    assertThat(journal.decision().counted()).as("another master was first").isFalse();
 
     control(SearchAction.PAUSE);
     submit("b", 2);
 
-    assertThat(journal.verdict().counted()).isFalse();
+    assertThat(journal.decision().counted()).isFalse();
     assertThat(journal.registry().runs()).containsOnlyKeys("a");
   }
 
@@ -76,7 +76,7 @@ class SearchRulesTest {
         new io.trainyard.contract.journal.JournalEvent.TrialReported(
             "a", 1, scenario.owner, 1, 0.5, 1));
 
-    assertThat(journal.verdict()).isEqualTo(new EventVerdict.Ignored("the run is not a trial"));
+    assertThat(journal.decision()).isEqualTo(new EventDecision.Ignored("the run is not a trial"));
   }
 
   @Test
@@ -125,16 +125,16 @@ class SearchRulesTest {
     SearchEnded end = new SearchEnded(SEARCH, "t2", "best-digits");
     scenario.runningTrial().succeeded(1, 0.8).runningTrial();
     journal.then(end);
-    assertThat(journal.verdict().counted()).isFalse();
+    assertThat(journal.decision().counted()).isFalse();
 
     scenario.succeeded(2, 0.9);
     journal.then(new Removed("t1")).then(end);
 
-    assertThat(journal.verdict().counted()).isTrue();
+    assertThat(journal.decision().counted()).isTrue();
     assertThat(journal.registry().labelsOf("t2")).containsExactly("best-digits");
     assertThat(journal.registry().searches().active()).isEmpty();
     control(SearchAction.CANCEL);
-    assertThat(journal.verdict()).isEqualTo(new EventVerdict.Ignored("the search has ended"));
+    assertThat(journal.decision()).isEqualTo(new EventDecision.Ignored("the search has ended"));
   }
 
   @Test
@@ -142,24 +142,24 @@ class SearchRulesTest {
     SearchRemoved removed = new SearchRemoved(SEARCH);
     scenario.runningTrial().succeeded(1, 0.8).runningTrial().succeeded(2, 0.9);
     journal.then(removed);
-    assertThat(journal.verdict())
-        .isEqualTo(new EventVerdict.Ignored("only a search that has ended can be removed"));
+    assertThat(journal.decision())
+        .isEqualTo(new EventDecision.Ignored("only a search that has ended can be removed"));
 
     journal.then(new SearchEnded(SEARCH, "t2", "best")).then(new Removed("t1")).then(removed);
 
-    assertThat(journal.verdict().counted()).isTrue();
+    assertThat(journal.decision().counted()).isTrue();
     assertThat(journal.registry().searches().newestFirst()).isEmpty();
     assertThat(journal.run("t2").submission().trial()).isNull();
     assertThat(journal.registry().labelsOf("t2")).containsExactly("best");
     journal.then(new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "hash"));
-    assertThat(journal.verdict()).isEqualTo(new EventVerdict.Ignored("the search id is taken"));
+    assertThat(journal.decision()).isEqualTo(new EventDecision.Ignored("the search id is taken"));
   }
 
   @Test
   void theSameSearchIdCountsOnce() {
     journal.then(new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "other"));
 
-    assertThat(journal.verdict().counted()).isFalse();
+    assertThat(journal.decision().counted()).isFalse();
     assertThat(scenario.search().spec().runs()).isEqualTo(2);
   }
 

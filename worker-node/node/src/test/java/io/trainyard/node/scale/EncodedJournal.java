@@ -29,7 +29,7 @@ final class EncodedJournal implements Journal {
         JournalReducer.apply(registry, entry(records.size() - 1, event));
     registry = transition.registry();
     return CompletableFuture.completedFuture(
-        new AppliedEvent(registry.offset(), transition.verdict(), registry));
+        new AppliedEvent(registry.offset(), transition.decision(), registry));
   }
 
   /** Appends an event and returns its offset. */

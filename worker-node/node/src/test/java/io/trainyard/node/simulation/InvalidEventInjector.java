@@ -62,7 +62,7 @@ final class InvalidEventInjector {
   private void repeatOldEvent() {
     List<JournalEvent> old =
         brokerJournal.entries().stream()
-            .filter(entry -> brokerJournal.verdict(entry.offset()).counted())
+            .filter(entry -> brokerJournal.decision(entry.offset()).counted())
             .map(JournalEntry::event)
             .filter(InvalidEventInjector::isRepeatable)
             .toList();
@@ -73,7 +73,7 @@ final class InvalidEventInjector {
 
   private void append(JournalEvent event) {
     long offset = brokerJournal.append(event);
-    if (brokerJournal.verdict(offset).counted()) {
+    if (brokerJournal.decision(offset).counted()) {
       counted.add(offset + " " + event);
     }
   }

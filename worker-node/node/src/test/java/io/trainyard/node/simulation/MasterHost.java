@@ -81,8 +81,8 @@ final class MasterHost implements SimulatedHost {
     MasterCore active = new MasterCore(masterId, dependencies);
     core = active;
     nodeJournal.listen(
-        (entry, verdict, registry) -> {
-          active.onJournalEntry(entry, verdict, registry);
+        (entry, decision, registry) -> {
+          active.onJournalEntry(entry, decision, registry);
           active.tick();
         });
     cluster

@@ -151,7 +151,7 @@ final class Simulation {
   private Map<String, Integer> kinds() {
     Map<String, Integer> kinds = new TreeMap<>(cluster.occurrences());
     for (JournalEntry entry : cluster.brokerJournal().entries()) {
-      if (cluster.brokerJournal().verdict(entry.offset()).counted()) {
+      if (cluster.brokerJournal().decision(entry.offset()).counted()) {
         kinds.merge(entry.event().getClass().getSimpleName(), 1, Integer::sum);
         reason(entry.event()).ifPresent(why -> kinds.merge(why, 1, Integer::sum));
       }

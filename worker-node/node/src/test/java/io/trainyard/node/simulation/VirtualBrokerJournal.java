@@ -1,7 +1,7 @@
 package io.trainyard.node.simulation;
 
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.node.run.EventVerdict;
+import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 public final class VirtualBrokerJournal {
   private final VirtualTime time;
   private final List<JournalEntry> journalEntries = new ArrayList<>();
-  private final List<EventVerdict> eventVerdicts = new ArrayList<>();
+  private final List<EventDecision> decisions = new ArrayList<>();
   private final List<Runnable> readers = new ArrayList<>();
   private BiConsumer<JournalEntry, Boolean> listener = (entry, counted) -> {};
   private RunRegistry registry = RunRegistry.EMPTY;
@@ -27,9 +27,9 @@ public final class VirtualBrokerJournal {
     JournalEntry entry = new JournalEntry(journalEntries.size(), time.instant(), event);
     JournalReducer.Transition transition = JournalReducer.apply(registry, entry);
     journalEntries.add(entry);
-    eventVerdicts.add(transition.verdict());
+    decisions.add(transition.decision());
     registry = transition.registry();
-    listener.accept(entry, transition.verdict().counted());
+    listener.accept(entry, transition.decision().counted());
     List.copyOf(readers).forEach(Runnable::run);
     return entry.offset();
   }
@@ -47,9 +47,9 @@ public final class VirtualBrokerJournal {
     return List.copyOf(journalEntries);
   }
 
-  /** The verdict on the event at this offset. */
-  public EventVerdict verdict(long offset) {
-    return eventVerdicts.get((int) offset);
+  /** The decision on the event at this offset. */
+  public EventDecision decision(long offset) {
+    return decisions.get((int) offset);
   }
 
   /** The run registry after the last event. */

@@ -180,10 +180,10 @@ public final class VirtualNodeJournal implements Journal {
   private void apply(JournalEntry entry) {
     JournalReducer.Transition transition = JournalReducer.apply(registry, entry);
     registry = transition.registry();
-    AppliedEvent appliedEvent = new AppliedEvent(entry.offset(), transition.verdict(), registry);
+    AppliedEvent appliedEvent = new AppliedEvent(entry.offset(), transition.decision(), registry);
     appliedEvents.put(entry.offset(), appliedEvent);
     listeners.forEach(
-        listener -> listener.applied(entry, transition.verdict(), transition.registry()));
+        listener -> listener.applied(entry, transition.decision(), transition.registry()));
     CompletableFuture<AppliedEvent> one = exact.remove(entry.offset());
     if (one != null) {
       one.complete(appliedEvent);

@@ -18,7 +18,7 @@ class VirtualNodeJournalTest {
   private final VirtualProcess process = new VirtualProcess("worker-1", time);
 
   @Test
-  void returnsTheVerdictOnAnAppendedEvent() {
+  void returnsTheDecisionOnAnAppendedEvent() {
     VirtualNodeJournal journal =
         new VirtualNodeJournal(brokerJournal, process, JournalFaults.none());
 
@@ -26,7 +26,7 @@ class VirtualNodeJournalTest {
     assertThat(appliedEvent).isNotDone();
     time.advance(Duration.ofSeconds(1));
 
-    assertThat(appliedEvent.join().verdict().counted()).isTrue();
+    assertThat(appliedEvent.join().decision().counted()).isTrue();
     assertThat(journal.registry().find("r1")).isPresent();
     assertThat(journal.registry()).isEqualTo(brokerJournal.registry());
   }

@@ -32,7 +32,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The data of a cluster in memory, for exports and imports. Used by one thread. */
-final class InMemoryStore implements Exporter.ExportSource, ImportTarget {
+final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
   static final String WEIGHTS_TEXT = "the weights of an encoder";
 
   /** Stands for the files of every encoder. */

@@ -82,7 +82,7 @@ class RecordedDataTest {
     RunScenario scenario = new RunScenario();
     for (JournalEvent event : AllEventsJournal.events()) {
       scenario.then(event);
-      assertThat(scenario.verdict().counted()).as("%s: %s", event, scenario.verdict()).isTrue();
+      assertThat(scenario.decision().counted()).as("%s: %s", event, scenario.decision()).isTrue();
     }
     assertThat(AllEventsJournal.events())
         .extracting(event -> event.getClass().getSimpleName())

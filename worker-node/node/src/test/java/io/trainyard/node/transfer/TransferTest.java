@@ -113,7 +113,7 @@ class TransferTest {
   @Test
   void aFailedImportKeepsTheRunsOfAConcurrentOne() throws IOException {
     Path file = export(RUN);
-    ImportTarget breaksOff =
+    ImportDestination breaksOff =
         targets(
             () -> {
               clusters.importFile(file);
@@ -135,7 +135,7 @@ class TransferTest {
     Importer[] importer = new Importer[1];
     FutureTask<ImportAnswer> again = new FutureTask<>(() -> importer[0].importFile(same));
     Thread second = new Thread(again, "second import");
-    ImportTarget breaksOffOnce =
+    ImportDestination breaksOffOnce =
         targets(
             () -> {
               if (second.getState() == Thread.State.NEW) {
@@ -154,11 +154,11 @@ class TransferTest {
   }
 
   /** The store of this cluster, with an action before log lines are stored. */
-  private ImportTarget targets(Executable beforeLogs) {
-    return (ImportTarget)
+  private ImportDestination targets(Executable beforeLogs) {
+    return (ImportDestination)
         Proxy.newProxyInstance(
-            ImportTarget.class.getClassLoader(),
-            new Class<?>[] {ImportTarget.class},
+            ImportDestination.class.getClassLoader(),
+            new Class<?>[] {ImportDestination.class},
             (proxy, method, arguments) -> {
               if (method.getName().equals("appendLogs")) {
                 beforeLogs.execute();

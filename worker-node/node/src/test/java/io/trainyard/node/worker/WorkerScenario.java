@@ -107,7 +107,7 @@ final class WorkerScenario {
   /** The events of this type that had an effect, in order. */
   <T extends JournalEvent> List<T> counted(Class<T> type) {
     return brokerJournal.entries().stream()
-        .filter(entry -> brokerJournal.verdict(entry.offset()).counted())
+        .filter(entry -> brokerJournal.decision(entry.offset()).counted())
         .map(JournalEntry::event)
         .filter(type::isInstance)
         .map(type::cast)

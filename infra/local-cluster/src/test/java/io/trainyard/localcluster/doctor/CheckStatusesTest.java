@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verdicts of the checks at their limits. */
-class CheckVerdictsTest {
+/** The statuses of the checks at their limits. */
+class CheckStatusesTest {
   private static final long GB = 1_000_000_000L;
   private static final Path SOMEWHERE = Path.of("/home/ada/my folder");
 
@@ -36,7 +36,7 @@ class CheckVerdictsTest {
                 "Java 25 from Someone, "
                     + program
                     + "; a local cluster downloads Java 17 for Cassandra"));
-    assertThat(java("17", folder.resolve("java"), program).verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(java("17", folder.resolve("java"), program).status()).isEqualTo(CheckStatus.FAILS);
   }
 
   private static DoctorFinding java(String version, Path program, @Nullable Path services) {
@@ -50,18 +50,18 @@ class CheckVerdictsTest {
   @Test
   void failsIfTheDiskIsTooFullForNewData() {
     assertThat(DiskSpaceCheck.judge(2 * GB - 1, SOMEWHERE))
-        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
-        .containsExactly(Verdict.FAILS, "du -sh '/home/ada/my folder'/*");
-    assertThat(DiskSpaceCheck.judge(2 * GB, SOMEWHERE).verdict()).isEqualTo(Verdict.WARNING);
-    assertThat(DiskSpaceCheck.judge(4 * GB, SOMEWHERE).verdict()).isEqualTo(Verdict.OK);
+        .extracting(DoctorFinding::status, DoctorFinding::remedy)
+        .containsExactly(CheckStatus.FAILS, "du -sh '/home/ada/my folder'/*");
+    assertThat(DiskSpaceCheck.judge(2 * GB, SOMEWHERE).status()).isEqualTo(CheckStatus.WARNING);
+    assertThat(DiskSpaceCheck.judge(4 * GB, SOMEWHERE).status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
   void suggestsAClusterThatFitsIntoTheMemory() {
-    assertThat(memory(1 * GB, 1 * GB).verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(memory(1 * GB, 1 * GB).status()).isEqualTo(CheckStatus.FAILS);
     assertThat(memory(8 * GB, 2 * GB))
-        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
-        .containsExactly(Verdict.WARNING, "trainyard up --workers 1");
+        .extracting(DoctorFinding::status, DoctorFinding::remedy)
+        .containsExactly(CheckStatus.WARNING, "trainyard up --workers 1");
     assertThat(memory(8 * GB, GB / 3).found())
         .endsWith("a cluster with one worker needs 1.9 GB; close other programs");
     assertThat(memory(8 * GB, 3 * GB).found())
@@ -73,7 +73,7 @@ class CheckVerdictsTest {
   @Test
   void warnsIfAProcessCanOpenOnlyFewFiles() {
     assertThat(OpenFilesCheck.judge(1024).remedy()).isEqualTo("ulimit -n 65536");
-    assertThat(OpenFilesCheck.judge(4096).verdict()).isEqualTo(Verdict.OK);
+    assertThat(OpenFilesCheck.judge(4096).status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
@@ -102,20 +102,20 @@ class CheckVerdictsTest {
     assertThat(MathsLibraryCheck.judge(new Outcome(1, "INFO x\nlibfoo.so is missing\n"), SOMEWHERE))
         .isEqualTo(
             DoctorFinding.fails("Maths", "libfoo.so is missing", "rm -r '/home/ada/my folder'"));
-    assertThat(MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).verdict())
-        .isEqualTo(Verdict.WARNING);
+    assertThat(MathsLibraryCheck.judge(new Outcome(Outcome.TIMED_OUT, ""), SOMEWHERE).status())
+        .isEqualTo(CheckStatus.WARNING);
   }
 
   @Test
   void onlyWarnsIfTheControlCenterCannotOpen() {
     String library = "java.lang.UnsatisfiedLinkError: libgtk-3.so.0: cannot open shared object\n";
 
-    assertThat(DisplayCheck.none().verdict()).isEqualTo(Verdict.WARNING);
-    assertThat(DisplayCheck.judge(new Outcome(0, "")).verdict()).isEqualTo(Verdict.OK);
+    assertThat(DisplayCheck.none().status()).isEqualTo(CheckStatus.WARNING);
+    assertThat(DisplayCheck.judge(new Outcome(0, "")).status()).isEqualTo(CheckStatus.OK);
     assertThat(DisplayCheck.judge(new Outcome(1, library)))
-        .extracting(DoctorFinding::verdict, DoctorFinding::found)
+        .extracting(DoctorFinding::status, DoctorFinding::found)
         .containsExactly(
-            Verdict.WARNING, "The control center needs libgtk-3.so.0, which is missing");
+            CheckStatus.WARNING, "The control center needs libgtk-3.so.0, which is missing");
     assertThat(DisplayCheck.judge(new Outcome(1, "Unable to load glass GTK library.\n")))
         .extracting(DoctorFinding::found, DoctorFinding::remedy)
         .containsExactly(
@@ -131,8 +131,8 @@ class CheckVerdictsTest {
     assertThat(
             new SupportedClustersCheck("Linux", DockerStatus.MISSING)
                 .judge(Optional.empty(), false, Optional.empty()))
-        .extracting(DoctorFinding::verdict)
-        .isEqualTo(Verdict.OK);
+        .extracting(DoctorFinding::status)
+        .isEqualTo(CheckStatus.OK);
     assertThat(
             new SupportedClustersCheck("Mac OS X", DockerStatus.READY)
                 .judge(Optional.empty(), false, missing)
@@ -141,13 +141,13 @@ class CheckVerdictsTest {
     assertThat(
             new SupportedClustersCheck("Windows 11", DockerStatus.READY)
                 .judge(Optional.empty(), false, missing))
-        .extracting(DoctorFinding::verdict, DoctorFinding::remedy)
-        .containsExactly(Verdict.WARNING, "trainyard up --compose");
+        .extracting(DoctorFinding::status, DoctorFinding::remedy)
+        .containsExactly(CheckStatus.WARNING, "trainyard up --compose");
     assertThat(
             new SupportedClustersCheck("Linux", DockerStatus.MISSING)
                 .judge(Optional.empty(), true, Optional.empty())
-                .verdict())
-        .isEqualTo(Verdict.FAILS);
+                .status())
+        .isEqualTo(CheckStatus.FAILS);
   }
 
   @Test
@@ -168,7 +168,7 @@ class CheckVerdictsTest {
     assertThat(clusters(new Outcome(Outcome.TIMED_OUT, ""), false))
         .isEqualTo(clusters(stopped, false));
     assertThat(clusters(forbidden, false).remedy()).startsWith("sudo usermod -aG docker");
-    assertThat(clusters(stopped, true).verdict()).isEqualTo(Verdict.FAILS);
+    assertThat(clusters(stopped, true).status()).isEqualTo(CheckStatus.FAILS);
   }
 
   private static DoctorFinding clusters(Outcome info, boolean wantsCompose) {

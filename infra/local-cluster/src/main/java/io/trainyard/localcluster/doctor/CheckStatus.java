@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.doctor;
 
 /** How serious a finding is; the worst value comes last. */
-public enum Verdict {
+public enum CheckStatus {
   OK,
   /** Trainyard runs, but with limits. */
   WARNING,

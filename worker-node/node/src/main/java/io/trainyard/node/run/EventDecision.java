@@ -3,19 +3,19 @@ package io.trainyard.node.run;
 import io.trainyard.contract.run.RunState;
 
 /** Whether an event of the journal counts. */
-public sealed interface EventVerdict {
+public sealed interface EventDecision {
 
   /** The event counts. */
-  record Counted() implements EventVerdict {}
+  record Counted() implements EventDecision {}
 
   /** The event is late, repeated, or not from the attempt's owner. Nothing changes. */
-  record Ignored(String why) implements EventVerdict {}
+  record Ignored(String why) implements EventDecision {}
 
   /** The run's state does not allow the user's request. */
-  record Rejected(RunState state, String why) implements EventVerdict {}
+  record Rejected(RunState state, String why) implements EventDecision {}
 
   /** No run has this id. */
-  record UnknownRun() implements EventVerdict {}
+  record UnknownRun() implements EventDecision {}
 
   default boolean counted() {
     return this instanceof Counted;

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Stores imported data. Blocking; all methods are idempotent. */
-public interface ImportTarget {
+public interface ImportDestination {
   StoreAnswer importDataset(ImportableDataset dataset);
 
   /** Stores a model or checkpoint of a run. */

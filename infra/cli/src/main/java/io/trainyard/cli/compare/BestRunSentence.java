@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says which of the compared runs is best, and whether that may be chance. */
-final class ComparisonVerdict {
+final class BestRunSentence {
   private record Judged(String name, Estimate estimate) {}
 
-  private ComparisonVerdict() {}
+  private BestRunSentence() {}
 
   /** Empty unless two runs have an estimate and all of them learned the same dataset. */
   static Optional<String> of(Comparison comparison) {
