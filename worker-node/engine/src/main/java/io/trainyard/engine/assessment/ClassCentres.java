@@ -1,7 +1,5 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Split;
 import java.io.IOException;
 import java.util.Comparator;
@@ -29,20 +27,13 @@ final class ClassCentres {
     this.total = new double[size];
   }
 
-  /**
-   * Orders doubtful answers by their rank in the given list plus twice that by the centres. Only
-   * for the embeddings of pictures: the classes of other inputs have no telling centre.
-   */
+  /** Orders doubtful answers by their rank in the given list plus twice that by the centres. */
   static List<JudgedAnswer> reorder(FinishedTraining training, List<JudgedAnswer> doubtful)
       throws IOException {
     ItemScan scan = new ItemScan(training);
     int classes = training.job().layout().target().outputs();
-    boolean embedded =
-        training.job().layout().itemShape().rank() == 1
-            && !(training.provenance().preparation() instanceof TablePreparation)
-            && !(training.provenance().preparation() instanceof SeriesPreparation);
     long work = (long) doubtful.size() * classes * scan.itemSize();
-    if (!embedded
+    if (!training.provenance().kind().hasClassCentres(training.job().layout().itemShape())
         || classes < 2
         || work == 0
         || work > training.comparisons()

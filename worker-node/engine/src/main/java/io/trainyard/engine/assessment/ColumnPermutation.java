@@ -1,10 +1,8 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.dataset.InputColumn;
-import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 
 /** Measures the importance of a table's columns by shuffling each among held-out rows. */
 final class ColumnPermutation {
@@ -33,9 +30,6 @@ final class ColumnPermutation {
 
   /** The numbers of the rows, by the networks that did not learn them. */
   private final Map<List<Network>, List<Integer>> byNetworks = new LinkedHashMap<>();
-
-  /** The inputs of the network that come from one column. */
-  private record Column(String name, int from, int to) {}
 
   private ColumnPermutation(
       FinishedTraining training, ItemAnswerer answers, List<HeldOutAnswer> sample, int rounds)
@@ -60,10 +54,7 @@ final class ColumnPermutation {
   static List<ColumnImportance> of(FinishedTraining training, ItemAnswerer answers)
       throws IOException {
     ItemScan scan = new ItemScan(training);
-    List<Column> columns =
-        training.provenance().preparation() instanceof TablePreparation table
-            ? columns(table, scan.itemSize())
-            : List.of();
+    List<InputRange> columns = training.provenance().kind().inputRanges(scan.itemSize());
     long affordable = training.passes() / 2 / (columns.size() + 1);
     List<HeldOutAnswer> sample =
         sample(training, Math.min(affordable, Math.min(MOST_ROWS, scan.mostKeptItems())));
@@ -78,24 +69,6 @@ final class ColumnPermutation {
         .sorted(Comparator.comparingDouble(ColumnImportance::loss).reversed())
         .limit(MOST_REPORTED)
         .toList();
-  }
-
-  /** The words of all texts share their inputs, so several columns of texts count as one. */
-  private static List<Column> columns(TablePreparation table, int inputs) {
-    List<Column> columns = new ArrayList<>();
-    int from = 0;
-    for (InputColumn input : table.inputs()) {
-      columns.add(new Column(input.name(), from, from + input.size()));
-      from += input.size();
-    }
-    if (!table.texts().isEmpty()) {
-      columns.add(
-          new Column(
-              table.texts().stream().map(TextColumn::name).collect(Collectors.joining(" + ")),
-              from,
-              inputs));
-    }
-    return columns;
   }
 
   /**
@@ -113,7 +86,7 @@ final class ColumnPermutation {
             .toList();
   }
 
-  private ColumnImportance importance(Column column, double[] unshuffled) {
+  private ColumnImportance importance(InputRange column, double[] unshuffled) {
     double[] added = new double[rows.size()];
     for (int round = 0; round < rounds; round++) {
       List<ItemScan.Item> donors = new ArrayList<>(rows);
@@ -125,7 +98,7 @@ final class ColumnPermutation {
     return new ColumnImportance(column.name(), loss.value(), 2 * loss.error());
   }
 
-  private static ItemScan.Item withCell(ItemScan.Item row, Column column, ItemScan.Item donor) {
+  private static ItemScan.Item withCell(ItemScan.Item row, InputRange column, ItemScan.Item donor) {
     float[] numbers = row.numbers().clone();
     System.arraycopy(
         donor.numbers(), column.from(), numbers, column.from(), column.to() - column.from());

@@ -1,18 +1,15 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.encoder.PictureAdvice;
-import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -34,9 +31,6 @@ final class Findings {
 
   private static final double HIGH_RATE = 0.05;
   private static final int FEWEST_ITERATIONS = 50;
-
-  /** A worker does not know how many others there are; a local cluster has so many. */
-  private static final int USUAL_WORKERS = 2;
 
   private final FinishedTraining training;
   private final Evidence evidence;
@@ -109,32 +103,29 @@ final class Findings {
   }
 
   private Optional<Finding> pretrained() {
-    if (!learnedPhotosFromScratch() || errorLeft() < 1.5 * GOOD) {
+    if (errorLeft() < 1.5 * GOOD) {
       return Optional.empty();
     }
-    ModelProvenance model = training.provenance();
-    long items =
-        Stream.of(Split.values()).mapToLong(split -> training.job().split(split).items()).sum();
-    String encoder =
-        PictureAdvice.encoderFor(new ItemShape(model.itemShape()), items, USUAL_WORKERS).key();
-    // A clone would keep the settings of this network, which do not suit a head.
-    Remedy remedy = Remedy.trainWithEncoder(model.datasetId(), encoder);
-    return Optional.of(
-        FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(errorLeft()), encoder));
+    TrainingJob job = training.job();
+    long items = Stream.of(Split.values()).mapToLong(split -> job.split(split).items()).sum();
+    return training
+        .provenance()
+        .kind()
+        .helpfulEncoder(job.layout().itemShape(), job.training().items(), items)
+        .map(encoder -> pretrainedWouldHelp(encoder.key()));
   }
 
-  private boolean learnedPhotosFromScratch() {
-    ModelProvenance model = training.provenance();
-    return learnedPixels()
-        && model.preparation() instanceof PicturePreparation pictures
-        && PictureAdvice.of(
-                new ItemShape(model.itemShape()), pictures.fit(), training.job().training().items())
-            == PictureAdvice.PRETRAINED;
+  private Finding pretrainedWouldHelp(String encoder) {
+    // A clone would keep the settings of this network, which do not suit a head.
+    Remedy remedy = Remedy.trainWithEncoder(training.provenance().datasetId(), encoder);
+    return FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(errorLeft()), encoder);
   }
 
   private boolean learnedPixels() {
-    return !(training.provenance().preparation() instanceof SeriesPreparation)
-        && training.job().layout().itemShape().pictureChannels() > 0;
+    return training
+        .provenance()
+        .kind()
+        .offers(Encoder.Input.PICTURES, training.job().layout().itemShape());
   }
 
   /** More epochs cannot help a model that has its training items right already. */

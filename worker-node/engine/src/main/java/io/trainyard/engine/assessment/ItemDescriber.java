@@ -2,8 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
@@ -29,9 +28,7 @@ final class ItemDescriber {
 
   ItemDescriber(FinishedTraining training, List<List<JudgedAnswer>> lists) throws IOException {
     this.model = training.provenance();
-    if (!(model.preparation() instanceof TablePreparation)
-        && !(model.preparation() instanceof SeriesPreparation)
-        && new ItemShape(model.itemShape()).pictureChannels() > 0) {
+    if (model.kind().offers(Encoder.Input.PICTURES, new ItemShape(model.itemShape()))) {
       List<Position> first =
           lists.stream()
               .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))

@@ -1,23 +1,17 @@
 package io.trainyard.engine.calibration;
 
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.encoder.HashedWords;
-import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.ColumnSurvey;
 import io.trainyard.engine.familiarity.Familiarity;
-import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.ItemView;
-import io.trainyard.engine.familiarity.PictureSketch;
 import io.trainyard.engine.familiarity.PrototypeFitter;
 import io.trainyard.engine.familiarity.PrototypeFitter.Point;
 import io.trainyard.engine.familiarity.Prototypes;
-import io.trainyard.engine.familiarity.RecordingSketch;
+import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.train.TrainingJob;
@@ -36,47 +30,23 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
   /** Of all points from the training split: 8 MB. */
   private static final int MAX_NUMBERS = 2_000_000;
 
-  /** Larger items are compared only as pictures or by their embeddings. */
-  private static final int MAX_PLAIN_ITEM = 4096;
-
   private static final int ROWS_OF_STEP = 1000;
 
   /** Empty if the items cannot be summarised. */
   Optional<Familiarity> fit() throws IOException {
-    ColumnRanges columns =
-        model.preparation() instanceof TablePreparation table && !table.inputs().isEmpty()
-            ? ranges(table)
-            : null;
-    Optional<? extends ItemView> view = view();
+    ModelKind kind = model.kind();
+    ColumnRanges columns = kind.columns().isEmpty() ? null : ranges(kind.columns());
+    Optional<ItemView> view = kind.familiarityView(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
         : Optional.of(new Familiarity(columns, prototypes));
   }
 
-  private Optional<? extends ItemView> view() {
-    ItemShape input = job.layout().itemShape();
-    if (model.embedding().orElse(null) instanceof TextEmbedding texts) {
-      // The row's numbers come first, then the hashed words, then the embeddings.
-      int from = texts.table().itemSize() + (texts.encoder().isPresent() ? HashedWords.SIZE : 0);
-      return Optional.of(new ItemPart(from, input.size() - from));
-    }
-    if (model.preparation() instanceof TablePreparation) {
-      return Optional.empty();
-    }
-    if (model.preparation() instanceof SeriesPreparation && model.embedding().isEmpty()) {
-      return Optional.of(new RecordingSketch(input.length(0), input.length(1)));
-    }
-    Optional<PictureSketch> sketch = PictureSketch.forShape(input);
-    return sketch.isPresent() || input.size() > MAX_PLAIN_ITEM
-        ? sketch
-        : Optional.of(new ItemPart(0, input.size()));
-  }
-
-  private ColumnRanges ranges(TablePreparation table) throws IOException {
-    ColumnSurvey survey = new ColumnSurvey(table);
+  private ColumnRanges ranges(List<InputColumn> columns) throws IOException {
+    ColumnSurvey survey = new ColumnSurvey(columns);
     for (SplitData split : List.of(job.training(), job.validation())) {
-      read(split, split.items(), table.itemSize(), item -> survey.add(item.features()));
+      read(split, split.items(), ColumnRanges.size(columns), item -> survey.add(item.features()));
     }
     return survey.ranges();
   }

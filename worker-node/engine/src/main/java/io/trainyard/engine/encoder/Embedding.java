@@ -1,36 +1,10 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The frozen step between the items of a dataset and the network. Needs no native library. */
-public sealed interface Embedding permits PictureEmbedding, RecordingEmbedding, TextEmbedding {
-  /** The step of a run; empty if its network takes the items as they are. */
-  static Optional<Embedding> of(
-      ModelType model,
-      Hyperparameters settings,
-      ItemShape item,
-      @Nullable Preparation preparation) {
-    if (preparation instanceof SeriesPreparation series) {
-      return model == ModelType.MLP
-          ? Optional.of(new RecordingEmbedding(series.channels().size(), series.steps()))
-          : Optional.empty();
-    }
-    Optional<Encoder> encoder = Encoder.of(settings);
-    if (preparation instanceof TablePreparation table && !table.texts().isEmpty()) {
-      return Optional.of(new TextEmbedding(encoder, table));
-    }
-    return encoder.map(chosen -> new PictureEmbedding(chosen, item));
-  }
-
+public interface Embedding {
   /**
    * Throws an IllegalArgumentException unless a dataset with such items can have this step. The
    * size of the network says nothing about them, so it does not bound their memory.

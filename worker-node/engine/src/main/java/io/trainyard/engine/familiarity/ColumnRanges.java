@@ -2,7 +2,6 @@ package io.trainyard.engine.familiarity;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.UnfamiliarCell;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.cell.ValueText;
@@ -41,29 +40,32 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
   }
 
   /** The value of each column in an item. */
-  static float[] values(float[] item, TablePreparation table) {
-    float[] values = new float[table.inputs().size()];
+  static float[] values(float[] item, List<InputColumn> inputs) {
+    float[] values = new float[inputs.size()];
     int at = 0;
     for (int column = 0; column < values.length; column++) {
-      for (int end = at + table.inputs().get(column).size(); at < end; at++) {
+      for (int end = at + inputs.get(column).size(); at < end; at++) {
         values[column] += item[at];
       }
     }
     return values;
   }
 
-  boolean fits(TablePreparation table, ItemShape input) {
-    return lowest.length > 0
-        && lowest.length == table.inputs().size()
-        && table.itemSize() <= input.size();
+  /** How many numbers of an item the columns fill. */
+  public static int size(List<InputColumn> inputs) {
+    return inputs.stream().mapToInt(InputColumn::size).sum();
   }
 
-  List<UnfamiliarCell> outside(float[] item, TablePreparation table) {
-    float[] values = values(item, table);
+  boolean fits(List<InputColumn> inputs, ItemShape input) {
+    return lowest.length > 0 && lowest.length == inputs.size() && size(inputs) <= input.size();
+  }
+
+  List<UnfamiliarCell> outside(float[] item, List<InputColumn> inputs) {
+    float[] values = values(item, inputs);
     return IntStream.range(0, values.length)
-        .filter(i -> isOutside(i, table.inputs().get(i), values[i]))
+        .filter(i -> isOutside(i, inputs.get(i), values[i]))
         .limit(MAX_NAMED_CELLS)
-        .mapToObj(i -> cell(i, table.inputs().get(i), values[i]))
+        .mapToObj(i -> cell(i, inputs.get(i), values[i]))
         .toList();
   }
 
@@ -115,14 +117,14 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     return Math.rint(seconds / step) * step;
   }
 
-  String addTo(GraphMath math, String items, TablePreparation table) {
-    int size = table.inputs().stream().mapToInt(InputColumn::size).sum();
+  String addTo(GraphMath math, String items, List<InputColumn> inputs) {
+    int size = size(inputs);
     float[] floors = new float[size];
     float[] ceilings = new float[size];
     float[] ofClosedColumn = new float[size];
     int closedColumns = 0;
     for (int column = 0, at = 0; column < lowest.length; column++) {
-      InputColumn input = table.inputs().get(column);
+      InputColumn input = inputs.get(column);
       boolean number = input instanceof NumberInput;
       boolean closed = !number && lowest[column] > 0;
       closedColumns += closed ? 1 : 0;

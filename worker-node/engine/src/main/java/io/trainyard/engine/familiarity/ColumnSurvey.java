@@ -3,7 +3,6 @@ package io.trainyard.engine.familiarity;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
-import io.trainyard.contract.dataset.TablePreparation;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,17 +21,17 @@ public final class ColumnSurvey {
   /** The same for unknown words, in each column. */
   private static final double NEW_WORDS = 0.01;
 
-  private final TablePreparation table;
+  private final List<InputColumn> inputs;
   private final List<Extreme> lows;
   private final List<Extreme> highs;
   private final long[] ones;
   private long rows;
 
-  public ColumnSurvey(TablePreparation table) {
-    this.table = table;
-    this.lows = table.inputs().stream().map(column -> new Extreme()).toList();
-    this.highs = table.inputs().stream().map(column -> new Extreme()).toList();
-    this.ones = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
+  public ColumnSurvey(List<InputColumn> inputs) {
+    this.inputs = inputs;
+    this.lows = inputs.stream().map(column -> new Extreme()).toList();
+    this.highs = inputs.stream().map(column -> new Extreme()).toList();
+    this.ones = new long[ColumnRanges.size(inputs)];
   }
 
   /** The largest of some numbers with its row, and the second largest. */
@@ -52,7 +51,7 @@ public final class ColumnSurvey {
 
   /** Takes the numbers that a network receives for a row. */
   public void add(float[] item) {
-    float[] values = ColumnRanges.values(item, table);
+    float[] values = ColumnRanges.values(item, inputs);
     for (int column = 0; column < values.length; column++) {
       lows.get(column).add(-values[column], rows);
       highs.get(column).add(values[column], rows);
@@ -68,7 +67,7 @@ public final class ColumnSurvey {
     float[] lowest = new float[lows.size()];
     float[] highest = new float[lows.size()];
     for (int column = 0, at = 0; column < lowest.length; column++) {
-      InputColumn input = table.inputs().get(column);
+      InputColumn input = inputs.get(column);
       boolean open = input instanceof CategoryInput && expectsNewWords(at, input.size());
       lowest[column] = open ? 0 : -lows.get(column).first;
       highest[column] = highs.get(column).first;
@@ -87,7 +86,7 @@ public final class ColumnSurvey {
   private float slack() {
     Map<Long, Float> beyond = new HashMap<>();
     for (int column = 0; column < lows.size(); column++) {
-      if (table.inputs().get(column) instanceof NumberInput) {
+      if (inputs.get(column) instanceof NumberInput) {
         addExcess(lows.get(column), highs.get(column), beyond);
         addExcess(highs.get(column), lows.get(column), beyond);
       }

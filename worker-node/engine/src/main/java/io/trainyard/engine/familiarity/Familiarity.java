@@ -1,14 +1,12 @@
 package io.trainyard.engine.familiarity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.model.UnfamiliarCell;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +32,14 @@ public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes p
   public record Judgement(boolean unfamiliar, List<UnfamiliarCell> cells) {}
 
   /** Whether this can judge the items of a model; a summary from a file may be of another one. */
-  public boolean fits(ItemShape input, @Nullable Preparation preparation) {
-    return (columns == null
-            || (preparation instanceof TablePreparation table && columns.fits(table, input)))
+  public boolean fits(ItemShape input, List<InputColumn> inputs) {
+    return (columns == null || columns.fits(inputs, input))
         && (prototypes == null || prototypes.view().fits(input));
   }
 
   /** Judges the numbers that a network receives for an item. */
-  public Judgement judge(float[] item, @Nullable Preparation preparation) {
-    List<UnfamiliarCell> cells =
-        columns == null ? List.of() : columns.outside(item, table(preparation));
+  public Judgement judge(float[] item, List<InputColumn> inputs) {
+    List<UnfamiliarCell> cells = columns == null ? List.of() : columns.outside(item, inputs);
     return new Judgement(!cells.isEmpty() || (prototypes != null && prototypes.isFar(item)), cells);
   }
 
@@ -53,20 +49,16 @@ public record Familiarity(@Nullable ColumnRanges columns, @Nullable Prototypes p
    * @param items one row of numbers for each item, in the item's order
    * @return a truth value for each item
    */
-  public String addTo(OnnxGraph graph, String items, @Nullable Preparation preparation) {
+  public String addTo(OnnxGraph graph, String items, List<InputColumn> inputs) {
     GraphMath math = new GraphMath(graph);
     List<String> tests = new ArrayList<>();
     if (columns != null) {
-      tests.add(columns.addTo(math, items, table(preparation)));
+      tests.add(columns.addTo(math, items, inputs));
     }
     if (prototypes != null) {
       tests.add(prototypes.addTo(math, items));
     }
     return tests.size() == 1 ? tests.get(0) : graph.add("Or", tests);
-  }
-
-  private static TablePreparation table(@Nullable Preparation preparation) {
-    return (TablePreparation) Objects.requireNonNull(preparation);
   }
 
   static void require(boolean holds) {

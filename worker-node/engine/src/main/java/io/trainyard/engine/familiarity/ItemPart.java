@@ -4,12 +4,23 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Consecutive numbers of an item, such as its embedding. */
 public record ItemPart(int from, int size) implements ItemView {
 
+  /** Larger items are compared only by a sketch or by their embeddings. */
+  private static final int MAX_WHOLE_ITEM = 4096;
+
   public ItemPart {
     Familiarity.require(from >= 0 && size > 0);
+  }
+
+  /** All numbers of an item; empty if they are too many. */
+  public static Optional<ItemView> whole(ItemShape input) {
+    return input.size() > MAX_WHOLE_ITEM
+        ? Optional.empty()
+        : Optional.of(new ItemPart(0, input.size()));
   }
 
   @Override

@@ -107,7 +107,7 @@ final class ModelFileReader {
       throws IOException {
     Optional<Familiarity> test = json(zip, ModelFile.FAMILIARITY, Familiarity.class);
     if (test.isPresent()
-        && !test.get().fits(layout(provenance).itemShape(), provenance.preparation())) {
+        && !test.get().fits(layout(provenance).itemShape(), provenance.kind().columns())) {
       throw new InvalidModelException(
           "has a " + ModelFile.FAMILIARITY + " of other items than its own");
     }

@@ -9,6 +9,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Temperature;
 import java.util.List;
@@ -195,7 +197,11 @@ public record ModelProvenance(
 
   /** The step in front of the network; empty if the network takes the items as they are. */
   public Optional<Embedding> embedding() {
-    return Embedding.of(model, hyperparameters, new ItemShape(itemShape), preparation);
+    return kind().embedding(model, hyperparameters, new ItemShape(itemShape));
+  }
+
+  public ModelKind kind() {
+    return ModelKinds.of(preparation);
   }
 
   /** How many numbers the optimizer keeps between two steps. */

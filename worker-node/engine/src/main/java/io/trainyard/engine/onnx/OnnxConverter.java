@@ -60,7 +60,7 @@ final class OnnxConverter {
       String rows = graph.add("Flatten", List.of(items));
       graph.output(
           Remarks.UNFAMILIAR,
-          test.addTo(graph, rows, provenance.preparation()),
+          test.addTo(graph, rows, provenance.kind().columns()),
           TensorType.BOOL,
           List.of());
     }

@@ -41,10 +41,12 @@ class ColumnSurveyTest {
   }
 
   private static List<String> reasons(String secondColour, float[] item) {
-    ColumnSurvey survey = new ColumnSurvey(PETALS);
+    ColumnSurvey survey = new ColumnSurvey(PETALS.inputs());
     IntStream.rangeClosed(7, 64)
         .forEach(i -> survey.add(petal(i % 2 == 0 ? "red" : secondColour, i / 10.0)));
-    return survey.ranges().outside(item, PETALS).stream().map(UnfamiliarCell::reason).toList();
+    return survey.ranges().outside(item, PETALS.inputs()).stream()
+        .map(UnfamiliarCell::reason)
+        .toList();
   }
 
   @Test
@@ -68,11 +70,11 @@ class ColumnSurveyTest {
         table(IntStream.range(0, 30).mapToObj(i -> number("c" + i, 0, 1)).toList());
     Random random = new Random(1);
     List<float[]> rows = Stream.generate(() -> skewed(random)).limit(2170).toList();
-    ColumnSurvey survey = new ColumnSurvey(wide);
+    ColumnSurvey survey = new ColumnSurvey(wide.inputs());
     rows.subList(0, 170).forEach(survey::add);
     ColumnRanges ranges = survey.ranges();
 
-    assertThat(rows.stream().skip(170).filter(row -> !ranges.outside(row, wide).isEmpty()))
+    assertThat(rows.stream().skip(170).filter(row -> !ranges.outside(row, wide.inputs()).isEmpty()))
         .hasSizeLessThan(100);
   }
 

@@ -79,7 +79,7 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
 
   boolean isUnfamiliar(float[] item) {
     return Objects.requireNonNull(model.familiarity())
-        .judge(item, model.provenance().preparation())
+        .judge(item, model.provenance().kind().columns())
         .unfamiliar();
   }
 

@@ -68,6 +68,11 @@ enum ChoiceSentence {
   /** A sentence with its values, in English and as a code. */
   record Filled(String text, CodedReason coded) {}
 
+  /** The sentence with a code that explains a choice. */
+  static ChoiceSentence of(ReasonCode code) {
+    return valueOf(code.name());
+  }
+
   Filled with(Object... values) {
     return new Filled(
         new MessageFormat(pattern, Locale.US).format(values), CodedReason.of(code, values));

@@ -1,7 +1,6 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
@@ -45,7 +44,7 @@ public final class DatasetCompatibility {
     }
     new FoldChoice(data).check(spec);
     checkValidation(spec, dataset);
-    checkAugmentation(spec, dataset);
+    checkAugmentation(spec, data);
     if (dataset.numberLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
       String key = HyperparameterCatalog.CLASS_WEIGHTS.key();
       throw unsuitable(
@@ -94,11 +93,8 @@ public final class DatasetCompatibility {
     }
   }
 
-  private static void checkAugmentation(RunSpec spec, DatasetView dataset) {
-    int dimensions = dataset.itemShape().size();
-    boolean pictures =
-        dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-            && (dimensions == 2 || dimensions == 3);
+  private static void checkAugmentation(RunSpec spec, TrainingData data) {
+    boolean pictures = data.kind().canAugment(data.shape());
     if (pictures && Encoder.of(spec.hyperparameters()).isEmpty()) {
       return;
     }
@@ -141,12 +137,12 @@ public final class DatasetCompatibility {
     try {
       data.checkTrainable(spec.model(), spec.hyperparameters());
     } catch (UnsupportedShapeException e) {
-      if (!data.isTable() || !NEEDS_OTHER_ITEMS.contains(e.codedReason().code())) {
+      Optional<String> hint = data.kind().shapeHint();
+      if (hint.isEmpty() || !NEEDS_OTHER_ITEMS.contains(e.codedReason().code())) {
         throw e;
       }
       throw new TrainyardException(
-          Problem.of(e.code(), e.problem().detail() + " Use an MLP for this table.")
-              .withReason(e.codedReason()),
+          Problem.of(e.code(), e.problem().detail() + " " + hint.get()).withReason(e.codedReason()),
           e);
     }
   }

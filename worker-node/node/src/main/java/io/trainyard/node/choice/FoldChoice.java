@@ -9,6 +9,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
 import java.util.HashMap;
@@ -31,7 +32,8 @@ record FoldChoice(TrainingData data) {
    * @param effective the chosen settings with those that the user has given
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given, Hyperparameters effective) {
-    boolean fast = data.isTable() || data.hasRecordings() || Encoder.of(effective).isPresent();
+    boolean fast =
+        data.kind().folds() != ModelKind.Folds.WITH_ENCODER || Encoder.of(effective).isPresent();
     long items = data.view().trainingItems() + data.view().validationItems();
     if (!fast
         || items > MOST_ITEMS

@@ -1,7 +1,5 @@
 package io.trainyard.node.choice;
 
-import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -9,7 +7,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.encoder.PictureAdvice;
+import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.node.choice.ChoiceSentence.Filled;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,74 +24,52 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
     if (wanted.isPresent()) {
       return withEncoder(wanted.get(), ChoiceSentence.CHOSE_GIVEN_ENCODER.with(wanted.get().key()));
     }
-    if (data.isTable() && data.texts().isEmpty()) {
-      return mlp(
-          given.hasRecipe()
-              ? data.defaults(ModelType.MLP, given)
-              : TabularRecipe.defaultsFor(data.view()),
-          ChoiceSentence.CHOSE_FOR_TABLE.with(ModelType.MLP.name()));
+    // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
+    ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+    if (given.wantsTabularRecipe() && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE) {
+      return forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given);
     }
-    if (given.wantsTabularRecipe()) {
-      return mlp(
-          data.defaults(ModelType.MLP, given),
-          ChoiceSentence.CHOSE_FOR_SETTING.with(
-              ModelType.MLP.name(), HyperparameterCatalog.RECIPE.key()));
-    }
-    if (data.hasRecordings()) {
-      return forRecordings(given);
-    }
-    return given
-        .againstEncoder()
-        .map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key))
-        .orElseGet(() -> data.isTable() ? forTexts() : forPictures());
+    return follow(advice, given);
   }
 
-  private static Recommendation mlp(Hyperparameters defaults, Filled why) {
-    return new Recommendation(ModelType.MLP, defaults, ChoiceSentence.join(List.of(why)));
-  }
-
-  private Recommendation forRecordings(GivenSettings given) {
-    if (!given.wantsNoEncoder()) {
-      return mlp(data.defaults(ModelType.MLP), ChoiceSentence.CHOSE_FOR_RECORDINGS.with());
-    }
-    Filled why =
-        ChoiceSentence.CHOSE_FOR_SETTING.with(
-            ModelType.LSTM.name(), HyperparameterCatalog.ENCODER.key());
-    return new Recommendation(
-        ModelType.LSTM, data.defaults(ModelType.LSTM), ChoiceSentence.join(List.of(why)));
-  }
-
-  private Recommendation forTexts() {
-    boolean english = data.texts().stream().allMatch(TextColumn::english);
-    Encoder best = english ? Encoder.MINILM : Encoder.MULTILINGUAL_MINILM;
-    Filled why = ChoiceSentence.CHOSE_TEXT_ENCODER.with(best.key(), english ? 1 : 0);
-    return ifObtainable(best, why, Encoder.MULTILINGUAL_MINILM);
-  }
-
-  private Recommendation forPictures() {
-    if (!data.hasPictures() || data.manifest().numberFormat() != NumberFormat.BYTE) {
-      return fromScratch(ChoiceSentence.CHOSE_FOR_OTHER_ITEMS);
-    }
-    return switch (data.pictureAdvice()) {
-      case TOO_SMALL -> fromScratch(ChoiceSentence.CHOSE_FOR_OTHER_ITEMS);
-      case DRAWINGS -> fromScratch(ChoiceSentence.CHOSE_FOR_DRAWINGS);
-      case ENOUGH_PLAIN_PICTURES -> fromScratch(ChoiceSentence.CHOSE_FOR_PLAIN_PICTURES);
-      case PRETRAINED -> forPhotos();
+  private Recommendation follow(ModelAdvice advice, GivenSettings given) {
+    ChoiceSentence why = ChoiceSentence.of(advice.reason());
+    Object[] values = advice.values().toArray();
+    return switch (advice.approach()) {
+      case TABULAR_RECIPE ->
+          recommend(
+              ModelType.MLP,
+              given.hasRecipe()
+                  ? data.defaults(ModelType.MLP, given)
+                  : TabularRecipe.defaultsFor(data.view()),
+              why.with(values));
+      case FIXED_EMBEDDING ->
+          given.wantsNoEncoder()
+              ? forSetting(ModelType.LSTM, HyperparameterCatalog.ENCODER.key(), given)
+              : recommend(ModelType.MLP, data.defaults(ModelType.MLP), why.with(values));
+      case PRETRAINED ->
+          againstEncoder(given)
+              .orElseGet(
+                  () ->
+                      ifObtainable(
+                          advice.encoders().get(0), why.with(values), advice.encoders().get(1)));
+      case FROM_SCRATCH -> againstEncoder(given).orElseGet(() -> fromScratch(why, values));
     };
   }
 
-  /** Counts busy workers, too, so that the next run gets the same encoder and its embeddings. */
-  private Recommendation forPhotos() {
-    Encoder accurate = Encoder.DINOV2_SMALL;
-    Encoder fast = Encoder.RESNET18;
-    if (PictureAdvice.encoderFor(data.shape(), data.view().items(), cluster.workers())
-        == accurate) {
-      return ifObtainable(accurate, ChoiceSentence.CHOSE_PHOTO_ENCODER.with(accurate.key()), fast);
-    }
-    double seconds = encodingSeconds(accurate, cluster.workers());
-    Filled why =
-        ChoiceSentence.CHOSE_FAST_ENCODER.with(fast.key(), accurate.key(), minutes(seconds));
-    return ifObtainable(fast, why, accurate);
+  private static Recommendation recommend(ModelType model, Hyperparameters defaults, Filled why) {
+    return new Recommendation(model, defaults, ChoiceSentence.join(List.of(why)));
+  }
+
+  private Recommendation forSetting(ModelType model, String key, GivenSettings given) {
+    return recommend(
+        model,
+        data.defaults(model, given),
+        ChoiceSentence.CHOSE_FOR_SETTING.with(model.name(), key));
+  }
+
+  private Optional<Recommendation> againstEncoder(GivenSettings given) {
+    return given.againstEncoder().map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key));
   }
 
   /** A download of the substitute would fail like that of the best, so it has to be stored. */
@@ -111,12 +87,13 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   private Recommendation withEncoder(Encoder encoder, Filled why) {
     DatasetCompatibility.checkEncoder(encoder, data::fits);
     List<Filled> sentences = new ArrayList<>(List.of(why, encodingTime(encoder)));
-    if (data.hasPictures() && data.pictureSide() < ENOUGH_PIXELS) {
+    boolean pictures = encoder.input() == Encoder.Input.PICTURES;
+    if (pictures && Math.max(data.shape().length(0), data.shape().length(1)) < ENOUGH_PIXELS) {
       sentences.add(
           ChoiceSentence.PICTURES_SMALL_FOR_ENCODER.with(
               data.shape().length(1), data.shape().length(0)));
     }
-    if (data.hasPictures() && data.isGrey()) {
+    if (pictures && data.shape().pictureChannels() == 1) {
       sentences.add(ChoiceSentence.CNN_MAY_BE_BETTER.with());
     }
     return new Recommendation(
@@ -124,27 +101,18 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   }
 
   /** The sentence gets the model type as its first value. */
-  private Recommendation fromScratch(ChoiceSentence why, String... moreValues) {
+  private Recommendation fromScratch(ChoiceSentence why, Object... moreValues) {
     ModelType model = ModelSuitability.of(data).get(0).model();
     Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
-    return new Recommendation(
-        model, data.defaults(model), ChoiceSentence.join(List.of(why.with(values))));
+    return recommend(model, data.defaults(model), why.with(values));
   }
 
   private Filled encodingTime(Encoder encoder) {
-    double seconds = encodingSeconds(encoder, cluster.freeWorkers());
     long items = data.view().items();
+    Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
+    double seconds = embedding.seconds(items, cluster.freeWorkers());
     return seconds <= 100
         ? ChoiceSentence.ENCODING_SECONDS.with(items, 5 * (int) Math.ceil(seconds / 5))
-        : ChoiceSentence.ENCODING_MINUTES.with(items, minutes(seconds));
-  }
-
-  private double encodingSeconds(Encoder encoder, int workers) {
-    Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
-    return embedding.seconds(data.view().items(), workers);
-  }
-
-  private static int minutes(double seconds) {
-    return (int) Math.round(seconds / 60);
+        : ChoiceSentence.ENCODING_MINUTES.with(items, (int) Math.round(seconds / 60));
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ModelSuitability {
     try {
       Hyperparameters defaults = dataset.defaults(model);
       dataset.checkTrainable(model, defaults);
-      if (dataset.hasRecordings()) {
+      if (dataset.kind().folds() == ModelKind.Folds.ALWAYS) {
         defaults = new FoldChoice(dataset).addTo(model, defaults, GivenSettings.NONE, defaults);
       }
       return new ModelDefaultsView(model, defaults, null);

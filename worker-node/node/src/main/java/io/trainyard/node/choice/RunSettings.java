@@ -9,6 +9,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.engine.kind.ModelKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public record RunSettings(ClusterMeans cluster) {
     if (data == null) {
       given.encoder().ifPresent(RunSettings::checkForMnist);
     }
-    if (model != null && data != null && data.hasRecordings()) {
+    if (model != null && data != null && data.kind().folds() == ModelKind.Folds.ALWAYS) {
       return withFolds(model, request, given, data);
     }
     if (model != null) {
@@ -58,7 +59,6 @@ public record RunSettings(ClusterMeans cluster) {
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
   }
 
-  /** Recordings are often so few that a single network is much worse, whatever its type. */
   private static RunSpec withFolds(
       ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
     Hyperparameters usual = defaults(model, given, data);

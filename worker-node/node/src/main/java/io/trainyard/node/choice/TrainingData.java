@@ -3,10 +3,6 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.PicturePreparationFinder;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -14,10 +10,10 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.encoder.PictureAdvice;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record TrainingData(DatasetView view, DatasetManifest manifest) {
   /** The default hyperparameters of a model type that learns without an encoder. */
   Hyperparameters defaults(ModelType model) {
-    if (model != ModelType.MLP || texts().isEmpty()) {
+    if (model != ModelType.MLP || !kind().offers(Encoder.Input.TEXTS, shape())) {
       return Hyperparameters.defaultsOf(model, view);
     }
     // Hashed words are an embedding, too.
@@ -60,49 +56,19 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
   }
 
   Optional<Embedding> embedding(ModelType model, Hyperparameters settings) {
-    return Embedding.of(model, settings, shape(), manifest.preparation());
+    return kind().embedding(model, settings, shape());
   }
 
   boolean fits(Encoder encoder) {
-    return switch (encoder.input()) {
-      case PICTURES -> hasPictures();
-      case TEXTS -> !texts().isEmpty();
-    };
+    return kind().offers(encoder.input(), shape());
   }
 
   ItemShape shape() {
     return new ItemShape(view.itemShape());
   }
 
-  boolean isTable() {
-    return view.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
-  }
-
-  boolean hasRecordings() {
-    return manifest.preparation() instanceof SeriesPreparation;
-  }
-
-  List<TextColumn> texts() {
-    return manifest.preparation() instanceof TablePreparation table ? table.texts() : List.of();
-  }
-
-  /** Whether the items are grey or colour pictures. */
-  boolean hasPictures() {
-    return !isTable() && !hasRecordings() && shape().pictureChannels() > 0;
-  }
-
-  boolean isGrey() {
-    return shape().pictureChannels() == 1;
-  }
-
-  PictureAdvice pictureAdvice() {
-    return PictureAdvice.of(
-        shape(), PicturePreparationFinder.of(manifest).fit(), view.trainingItems());
-  }
-
-  /** The longer side of its pictures, in pixels. */
-  int pictureSide() {
-    return Math.max(shape().length(0), shape().length(1));
+  ModelKind kind() {
+    return ModelKinds.ofDataset(manifest);
   }
 
   /** NUMBER, or null for classes, so that their runs are stored as released versions store them. */

@@ -6,6 +6,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
 import io.trainyard.engine.train.TrainingJob;
@@ -143,10 +144,8 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
   }
 
   private static Optional<Embedding> embedding(RunToHelp run, DatasetManifest manifest) {
-    return Embedding.of(
-        run.spec().model(),
-        run.spec().hyperparameters(),
-        new ItemShape(manifest.itemShape()),
-        manifest.preparation());
+    return ModelKinds.of(manifest.preparation())
+        .embedding(
+            run.spec().model(), run.spec().hyperparameters(), new ItemShape(manifest.itemShape()));
   }
 }

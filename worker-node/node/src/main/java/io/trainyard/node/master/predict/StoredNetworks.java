@@ -1,6 +1,6 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
@@ -70,12 +70,10 @@ final class StoredNetworks {
     List<float[]> inputs = networkInputs(model, items);
     float[][] answers = classify(model, inputs);
     Familiarity test = model.familiarity();
-    Preparation preparation = model.provenance().preparation();
+    List<InputColumn> columns = model.provenance().kind().columns();
     return IntStream.range(0, answers.length)
         .mapToObj(
-            i ->
-                new Answer(
-                    answers[i], test == null ? null : test.judge(inputs.get(i), preparation)))
+            i -> new Answer(answers[i], test == null ? null : test.judge(inputs.get(i), columns)))
         .toList();
   }
 

@@ -1,14 +1,15 @@
-package io.trainyard.engine.encoder;
+package io.trainyard.engine.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.PictureEmbedding;
 
 /**
  * How pictures are learned best. The choice of a model before a run and the findings after it both
  * follow this rule, so that they cannot contradict each other.
  */
-public enum PictureAdvice {
+enum PictureAdvice {
   PRETRAINED,
   /** From scratch, because an encoder recognises nothing in so few pixels. */
   TOO_SMALL,
@@ -24,8 +25,7 @@ public enum PictureAdvice {
   /** If the accurate encoder takes longer, the fast one is better. */
   private static final int PATIENCE_SECONDS = 300;
 
-  public static PictureAdvice of(
-      ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
+  static PictureAdvice of(ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
     int side = Math.max(picture.length(0), picture.length(1));
     if (side < FEWEST_PIXELS) {
       return TOO_SMALL;
@@ -42,7 +42,7 @@ public enum PictureAdvice {
    *
    * @param items of all splits
    */
-  public static Encoder encoderFor(ItemShape picture, long items, int workers) {
+  static Encoder encoderFor(ItemShape picture, long items, int workers) {
     return new PictureEmbedding(Encoder.DINOV2_SMALL, picture).seconds(items, workers)
             <= PATIENCE_SECONDS
         ? Encoder.DINOV2_SMALL

@@ -1,0 +1,33 @@
+package io.trainyard.engine.kind;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
+import java.util.List;
+
+/**
+ * How a dataset is learned best, unless the user's settings or the cluster rule it out.
+ *
+ * @param encoders for {@link Approach#PRETRAINED} the best one and its substitute, otherwise none
+ * @param values of the reason; from scratch, the model type is put before them
+ */
+public record ModelAdvice(
+    Approach approach, List<Encoder> encoders, ReasonCode reason, List<Object> values) {
+  /** The ways to learn from which a kind of data chooses. */
+  public enum Approach {
+    TABULAR_RECIPE,
+    /** An MLP on an embedding that needs no weights; an LSTM if the user wants no encoder. */
+    FIXED_EMBEDDING,
+    PRETRAINED,
+    /** The most accurate model type that can take the items. */
+    FROM_SCRATCH
+  }
+
+  public static ModelAdvice of(Approach approach, ReasonCode reason, Object... values) {
+    return new ModelAdvice(approach, List.of(), reason, List.of(values));
+  }
+
+  public static ModelAdvice pretrained(
+      Encoder best, Encoder substitute, ReasonCode reason, Object... values) {
+    return new ModelAdvice(Approach.PRETRAINED, List.of(best, substitute), reason, List.of(values));
+  }
+}

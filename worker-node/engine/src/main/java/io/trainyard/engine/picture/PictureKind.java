@@ -1,0 +1,106 @@
+package io.trainyard.engine.picture;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.familiarity.ItemPart;
+import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.familiarity.PictureSketch;
+import io.trainyard.engine.kind.ModelAdvice;
+import io.trainyard.engine.kind.ModelAdvice.Approach;
+import io.trainyard.engine.kind.ModelKind;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The models of pictures, and of plain items of any shape.
+ *
+ * @param picture null for MNIST, IDX files and older datasets
+ */
+public record PictureKind(@Nullable PicturePreparation picture) implements ModelKind {
+  /** A worker does not know how many others there are; a local cluster has so many. */
+  private static final int USUAL_WORKERS = 2;
+
+  @Override
+  public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
+    ItemShape item = new ItemShape(view.itemShape());
+    if (item.pictureChannels() == 0 || manifest.numberFormat() != NumberFormat.BYTE) {
+      return fromScratch(ReasonCode.CHOSE_FOR_OTHER_ITEMS);
+    }
+    return switch (PictureAdvice.of(
+        item, PicturePreparationFinder.of(manifest).fit(), view.trainingItems())) {
+      case TOO_SMALL -> fromScratch(ReasonCode.CHOSE_FOR_OTHER_ITEMS);
+      case DRAWINGS -> fromScratch(ReasonCode.CHOSE_FOR_DRAWINGS);
+      case ENOUGH_PLAIN_PICTURES -> fromScratch(ReasonCode.CHOSE_FOR_PLAIN_PICTURES);
+      case PRETRAINED -> forPhotos(item, view.items(), workers.getAsInt());
+    };
+  }
+
+  private static ModelAdvice fromScratch(ReasonCode reason) {
+    return ModelAdvice.of(Approach.FROM_SCRATCH, reason);
+  }
+
+  private static ModelAdvice forPhotos(ItemShape item, long items, int workers) {
+    Encoder accurate = Encoder.DINOV2_SMALL;
+    Encoder fast = Encoder.RESNET18;
+    if (PictureAdvice.encoderFor(item, items, workers) == accurate) {
+      return ModelAdvice.pretrained(accurate, fast, ReasonCode.CHOSE_PHOTO_ENCODER, accurate.key());
+    }
+    int minutes =
+        (int) Math.round(new PictureEmbedding(accurate, item).seconds(items, workers) / 60);
+    return ModelAdvice.pretrained(
+        fast, accurate, ReasonCode.CHOSE_FAST_ENCODER, fast.key(), accurate.key(), minutes);
+  }
+
+  @Override
+  public Folds folds() {
+    return Folds.WITH_ENCODER;
+  }
+
+  @Override
+  public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
+    return Encoder.of(settings).map(encoder -> new PictureEmbedding(encoder, item));
+  }
+
+  @Override
+  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+    return PictureSketch.forShape(input).map(ItemView.class::cast).or(() -> ItemPart.whole(input));
+  }
+
+  @Override
+  public boolean offers(Encoder.Input input, ItemShape item) {
+    return input == Encoder.Input.PICTURES && item.pictureChannels() > 0;
+  }
+
+  @Override
+  public boolean canAugment(ItemShape item) {
+    return item.rank() == 2 || item.rank() == 3;
+  }
+
+  /** Only embeddings: the mean of a class's pixels tells nothing. */
+  @Override
+  public boolean hasClassCentres(ItemShape input) {
+    return input.rank() == 1;
+  }
+
+  @Override
+  public Optional<Encoder> helpfulEncoder(ItemShape input, long trainingItems, long items) {
+    boolean photos =
+        picture != null
+            && input.pictureChannels() > 0
+            && PictureAdvice.of(input, picture.fit(), trainingItems) == PictureAdvice.PRETRAINED;
+    return photos
+        ? Optional.of(PictureAdvice.encoderFor(input, items, USUAL_WORKERS))
+        : Optional.empty();
+  }
+}

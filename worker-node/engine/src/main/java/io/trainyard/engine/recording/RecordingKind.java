@@ -1,0 +1,47 @@
+package io.trainyard.engine.recording;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.RecordingEmbedding;
+import io.trainyard.engine.familiarity.ItemPart;
+import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.familiarity.RecordingSketch;
+import io.trainyard.engine.kind.ModelAdvice;
+import io.trainyard.engine.kind.ModelAdvice.Approach;
+import io.trainyard.engine.kind.ModelKind;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/** The models of recordings: an MLP on random convolutions, or an LSTM on the values. */
+public record RecordingKind(SeriesPreparation series) implements ModelKind {
+  @Override
+  public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
+    return ModelAdvice.of(Approach.FIXED_EMBEDDING, ReasonCode.CHOSE_FOR_RECORDINGS);
+  }
+
+  /** Recordings are often so few that a single network is much worse, whatever its type. */
+  @Override
+  public Folds folds() {
+    return Folds.ALWAYS;
+  }
+
+  @Override
+  public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
+    return model == ModelType.MLP
+        ? Optional.of(new RecordingEmbedding(series.channels().size(), series.steps()))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+    return embedding.isPresent()
+        ? ItemPart.whole(input)
+        : Optional.of(new RecordingSketch(input.length(0), input.length(1)));
+  }
+}

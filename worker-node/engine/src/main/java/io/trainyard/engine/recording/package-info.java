@@ -1,0 +1,5 @@
+/** What is special about the models of recordings. */
+@NullMarked
+package io.trainyard.engine.recording;
+
+import org.jspecify.annotations.NullMarked;
