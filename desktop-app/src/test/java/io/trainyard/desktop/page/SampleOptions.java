@@ -11,7 +11,7 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
-import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.choice.ModelOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.desktop.control.DatasetSamplesView;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.desktop.kind.picture.PicturePreview;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.control.RecordingPlot;
+import io.trainyard.desktop.kind.recording.RecordingPlot;
 import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.SuggestedHyperparameters;
-import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.text.HyperparameterTexts;

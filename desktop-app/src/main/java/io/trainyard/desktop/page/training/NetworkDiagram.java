@@ -1,6 +1,6 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.ModelTypeColour;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.control.ModelOption;
+import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.page.PageContext;
 import java.util.ArrayList;
 import java.util.List;

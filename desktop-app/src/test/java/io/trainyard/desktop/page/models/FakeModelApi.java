@@ -4,10 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.NumericColumnFormat;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
@@ -24,6 +21,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.desktop.kind.table.ShipTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -185,27 +183,8 @@ final class FakeModelApi implements ModelApi {
 
   /** The details of a model that has learned who survived a shipwreck. */
   static ModelDetails tableDetails(String runId) {
-    List<InputColumn> inputs =
-        List.of(
-            new InputColumn.CategoryInput(
-                "sex", List.of("female", "male"), "male", List.of(), "male"),
-            new InputColumn.NumberInput(
-                "age", NumericColumnFormat.DECIMAL_POINT, 28, 29.7, 14.5, List.of(), "22"),
-            new InputColumn.NumberInput(
-                "fare", NumericColumnFormat.DECIMAL_POINT, 14.5, 32.2, 49.7, List.of(), "7.25"),
-            new InputColumn.NumberInput(
-                "alone", NumericColumnFormat.YES_NO, 1, 0.6, 0.5, List.of(), "No"),
-            new InputColumn.CategoryInput(
-                "port",
-                List.of("Southampton", "Cherbourg", "Queenstown"),
-                "Southampton",
-                List.of(),
-                "Southampton"));
-    TablePreparation table =
-        new TablePreparation(
-            inputs, List.of("sex", "age", "fare", "alone", "port", "survived"), true, "survived");
     return new ModelDetails(
-        new ModelInputs(runId, List.of("no", "yes"), List.of(8), table),
+        new ModelInputs(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
         List.of(new ClassAccuracy("no", 90, 81, 95), new ClassAccuracy("yes", 60, 46, 55)));
   }
 

@@ -13,6 +13,7 @@ import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.kind.picture.HandDrawing;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;

@@ -6,7 +6,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.WindowThread;
-import io.trainyard.desktop.control.RecordingPlot;
+import io.trainyard.desktop.kind.recording.RecordingPlot;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.choice.ModelOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
-import io.trainyard.desktop.control.ModelOptions;
+import io.trainyard.desktop.choice.ModelOptions;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.SampleOptions;

@@ -1,10 +1,12 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.models.ModelQuestion;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
@@ -26,7 +28,7 @@ import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one picture with its file name. For a model of drawings, the user can also draw. */
-final class PictureInput {
+public final class PictureInput {
   private static final double SHOWN_SIDE = 1024;
 
   private final PageContext context;
@@ -42,7 +44,8 @@ final class PictureInput {
    *
    * @param ask receives each picture, or null if the canvas is empty
    */
-  PictureInput(PageContext context, Consumer<@Nullable ModelQuestion> ask, FileButtons files) {
+  public PictureInput(
+      PageContext context, Consumer<@Nullable ModelQuestion> ask, FileButtons files) {
     this.context = context;
     this.texts = context.texts();
     this.ask = ask;
@@ -58,16 +61,16 @@ final class PictureInput {
     card.getStyleClass().add("drawing-card");
   }
 
-  Node node() {
+  public Node node() {
     return card;
   }
 
-  DrawingPad pad() {
+  public DrawingPad pad() {
     return pad;
   }
 
   /** Empties the canvas for another kind of model. */
-  void reset(boolean drawable) {
+  public void reset(boolean drawable) {
     pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
     card.note().setText(drawable ? texts.get("models.orDrop") : "");
     pad.clear();
@@ -80,12 +83,12 @@ final class PictureInput {
   }
 
   /** JavaFX draws fewer formats than models take. */
-  static boolean canShow(Path file) {
+  public static boolean canShow(Path file) {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
     return name.matches(".*\\.(png|jpe?g|hei[cf]|hif|avif)") && !Files.isDirectory(file);
   }
 
-  void load(Path file) {
+  public void load(Path file) {
     stopLoading();
     String title = texts.get("models.openThis", file.getFileName());
     loading =

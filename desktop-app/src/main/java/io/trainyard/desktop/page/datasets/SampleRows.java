@@ -1,6 +1,7 @@
-package io.trainyard.desktop.control;
+package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.desktop.control.LabelFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

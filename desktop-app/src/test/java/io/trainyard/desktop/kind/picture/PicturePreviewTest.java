@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class RowFormTest {
-  private final TablePreparation table = FakeModelApi.tableDetails("a").table().orElseThrow();
+  private final TablePreparation table = ShipTable.preparation();
   private final List<Map<String, @Nullable Object>> asked = new CopyOnWriteArrayList<>();
 
   @BeforeAll

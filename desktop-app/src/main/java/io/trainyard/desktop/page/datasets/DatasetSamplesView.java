@@ -1,8 +1,10 @@
-package io.trainyard.desktop.control;
+package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.recording.RecordingPlot;
 import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
 import java.util.List;

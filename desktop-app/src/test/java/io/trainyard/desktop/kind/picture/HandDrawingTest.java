@@ -1,8 +1,8 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.page.models.HandDrawing.Point;
+import io.trainyard.desktop.kind.picture.HandDrawing.Point;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.control;
+package io.trainyard.desktop.choice;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;

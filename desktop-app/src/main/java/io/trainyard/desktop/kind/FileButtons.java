@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind;
 
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FileChoosers;
@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param open receives what the user has chosen
  */
-record FileButtons(Translations texts, Consumer<List<Path>> open) {
-  Button pictures() {
+public record FileButtons(Translations texts, Consumer<List<Path>> open) {
+  public Button pictures() {
     return button("models.open", this::choosePictures);
   }
 
-  Button file() {
+  public Button file() {
     return button(
         "models.openFile",
         owner -> FileChoosers.file(texts.get("models.openFile")).showOpenMultipleDialog(owner));
   }
 
-  Button folder() {
+  public Button folder() {
     return button("models.openFolder", this::chooseFolder);
   }
 

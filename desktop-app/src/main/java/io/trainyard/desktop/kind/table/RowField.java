@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.table;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.contract.heif.HeifFile;
@@ -12,7 +12,7 @@ import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
 
 /** Makes a small, upright image of a picture file. JavaFX knows neither HEIC nor EXIF. Blocking. */
-final class PicturePreview {
+public final class PicturePreview {
   private static final int EXIF_WITHIN = 1 << 16;
   private static final short ORIENTATION = 0x112;
   private static final int TAG_BYTES = 12;
@@ -20,7 +20,7 @@ final class PicturePreview {
   private PicturePreview() {}
 
   /** Empty if this computer cannot show the file; the master may still read it. */
-  static Optional<Image> of(byte[] file, double side) throws IOException {
+  public static Optional<Image> of(byte[] file, double side) throws IOException {
     Optional<HeifFile> heif = HeifFile.matches(file) ? HeifFile.read(file) : Optional.empty();
     byte[] plain =
         heif.isPresent()

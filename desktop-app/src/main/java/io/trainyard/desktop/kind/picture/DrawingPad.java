@@ -1,6 +1,6 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
-import io.trainyard.desktop.page.models.HandDrawing.Point;
+import io.trainyard.desktop.kind.picture.HandDrawing.Point;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
 /** A square canvas that shows a drawing or an image. Use it on the JavaFX thread. */
-final class DrawingPad extends Region {
+public final class DrawingPad extends Region {
   private static final double MIN_SIZE = 160;
 
   private final Canvas canvas = new Canvas();
@@ -95,7 +95,7 @@ final class DrawingPad extends Region {
   }
 
   /** Replaces the drawing and calls the listener. */
-  void setDrawing(HandDrawing next) {
+  public void setDrawing(HandDrawing next) {
     picture = null;
     drawing = next;
     draw();

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.control;
+package io.trainyard.desktop.kind.recording;
 
 import io.trainyard.contract.dataset.RecordingSample;
 import java.util.ArrayList;

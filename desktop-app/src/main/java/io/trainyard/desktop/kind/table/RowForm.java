@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.table;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A form with the columns that a model has learned from, filled with a row of its training data.
  * Asks again shortly after each change, and at once on Enter.
  */
-final class RowForm {
+public final class RowForm {
   private static final Duration TYPING_PAUSE = Duration.millis(250);
   private static final double NAME_WIDTH = 110;
 
@@ -49,7 +49,8 @@ final class RowForm {
    * @param onChange receives the cells by column name
    * @param openFile the button for a whole file
    */
-  RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
+  public RowForm(
+      Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
     this.texts = texts;
     this.onChange = onChange;
     pause.setOnFinished(event -> ask());
@@ -78,7 +79,7 @@ final class RowForm {
     card.note().setText(texts.get("models.orDropFile"));
   }
 
-  Node node() {
+  public Node node() {
     return card;
   }
 
@@ -87,13 +88,13 @@ final class RowForm {
   }
 
   /** Shows the columns and asks about their example. */
-  void show(TablePreparation table) {
+  public void show(TablePreparation table) {
     build(table);
     ask();
   }
 
   /** Shows the same columns as another model knows them, which may have other words. */
-  void showKeepingCells(TablePreparation table) {
+  public void showKeepingCells(TablePreparation table) {
     if (!table.equals(shown)) {
       Map<String, @Nullable Object> cells = cells();
       build(table);
@@ -102,7 +103,7 @@ final class RowForm {
     }
   }
 
-  void markUnreadable(List<String> columns) {
+  public void markUnreadable(List<String> columns) {
     fields.forEach(field -> field.markUnreadable(columns.contains(field.name()), texts));
   }
 

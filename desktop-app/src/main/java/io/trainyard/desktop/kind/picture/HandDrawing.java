@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.models;
+package io.trainyard.desktop.kind.picture;
 
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -16,33 +16,33 @@ import javax.imageio.ImageIO;
 /**
  * A drawing made with the mouse: strokes of points, relative to the size of the canvas. Immutable.
  */
-record HandDrawing(List<List<Point>> strokes) {
-  static final HandDrawing EMPTY = new HandDrawing(List.of());
+public record HandDrawing(List<List<Point>> strokes) {
+  public static final HandDrawing EMPTY = new HandDrawing(List.of());
 
   /** Relative to the side of the canvas; similar to the strokes in MNIST. */
   static final double PEN_WIDTH = 0.085;
 
   private static final int SIDE = 280;
 
-  HandDrawing {
+  public HandDrawing {
     strokes = strokes.stream().map(List::copyOf).toList();
   }
 
   /** From (0, 0) in the upper left corner to (1, 1) in the lower right. */
-  record Point(double x, double y) {}
+  public record Point(double x, double y) {}
 
   boolean isEmpty() {
     return strokes.isEmpty();
   }
 
-  HandDrawing withNewStroke(Point at) {
+  public HandDrawing withNewStroke(Point at) {
     List<List<Point>> more = new ArrayList<>(strokes);
     more.add(List.of(at));
     return new HandDrawing(more);
   }
 
   /** Extends the last stroke, or starts the first one. */
-  HandDrawing withLineTo(Point to) {
+  public HandDrawing withLineTo(Point to) {
     if (strokes.isEmpty()) {
       return withNewStroke(to);
     }
@@ -58,7 +58,7 @@ record HandDrawing(List<List<Point>> strokes) {
   }
 
   /** The drawing as a PNG file, black on white. */
-  byte[] png() {
+  public byte[] png() {
     BufferedImage sheet = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
     Graphics2D pen = sheet.createGraphics();
     pen.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
