@@ -1,4 +1,4 @@
-/** What can be told of a zip archive before it is unpacked. */
+/** Reads untrusted zip archives, and what their folders say about splits and classes. */
 @NullMarked
 package io.trainyard.data.archive;
 

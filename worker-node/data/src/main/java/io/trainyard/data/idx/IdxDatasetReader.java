@@ -8,7 +8,7 @@ import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
@@ -62,7 +62,8 @@ public final class IdxDatasetReader {
         items.read(index, ByteBuffer.wrap(item));
         int label = items.label(index);
         boolean test = holdOut.isTest(label, seen[label]++);
-        staging.add(test ? TargetSplit.TEST : TargetSplit.TRAINING, names.get(label), item);
+        staging.add(
+            test ? DestinationSplit.TEST : DestinationSplit.TRAINING, names.get(label), item);
       }
       return toDataset(
           staging.training(items.itemShape(), NumberFormat.BYTE),

@@ -14,7 +14,7 @@ import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
@@ -117,7 +117,7 @@ public final class PictureDatasetReader {
       throws IOException {
     try {
       pictures.add(
-          allTest ? TargetSplit.TEST : picture.place().split(),
+          allTest ? DestinationSplit.TEST : picture.place().split(),
           picture.place().className().orElseThrow(),
           PictureDecoder.decode(source.file(), pictures.preparation(), picture.pixelLimit())
               .pixels(),

@@ -20,7 +20,7 @@ import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagedPool;
@@ -85,7 +85,7 @@ final class PictureStaging {
     return new PicturePreparation(FIT, white);
   }
 
-  void add(TargetSplit split, String className, RgbPixels picture, ItemOrigin origin)
+  void add(DestinationSplit split, String className, RgbPixels picture, ItemOrigin origin)
       throws IOException {
     Size own = new Size(picture.rows(), picture.columns());
     if (size == null) {

@@ -2,7 +2,7 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.picture.folder.TableArchive;
+import io.trainyard.data.series.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.util.Optional;

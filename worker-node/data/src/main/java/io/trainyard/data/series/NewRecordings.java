@@ -92,7 +92,7 @@ public final class NewRecordings {
       }
     }
     Track.Place place =
-        new Track.Place(model.source(), "1", "", 0, "", ItemStaging.TargetSplit.TEST);
+        new Track.Place(model.source(), "1", "", 0, "", ItemStaging.DestinationSplit.TEST);
     Track track = new Track(place, "", model.channelNames(), values, null);
     return found(Recording.whole(track, track.find(model.channelNames())), false);
   }
@@ -114,13 +114,13 @@ public final class NewRecordings {
       return;
     }
     notes.add(ImportNote.WINDOWS_ANSWERED.sentence(windows.length(), windows.stride()));
-    for (Stretch stretch : Stretch.of(track, false)) {
-      // The last window ends with the stretch, so that each row gets an answer.
-      int last = Math.max(stretch.from(), stretch.to() - windows.length());
+    for (Segment segment : Segment.of(track, false)) {
+      // The last window ends with the segment, so that each row gets an answer.
+      int last = Math.max(segment.from(), segment.to() - windows.length());
       for (int from :
-          IntStream.concat(stretch.starts(windows).filter(at -> at < last), IntStream.of(last))
+          IntStream.concat(segment.starts(windows).filter(at -> at < last), IntStream.of(last))
               .toArray()) {
-        int to = Math.min(stretch.to(), from + windows.length());
+        int to = Math.min(segment.to(), from + windows.length());
         receiver.add(found(new Recording(track, channels, from, to, label(track, from, to)), true));
       }
     }

@@ -3,8 +3,8 @@ package io.trainyard.data.series;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.picture.folder.SplitAndClass;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.WordIndex;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ record Reading(
 
   static Reading of(
       UploadOptions options, Path folder, @Nullable SeriesPreparation model, List<String> classes) {
-    SplitAndClass nothing = new SplitAndClass(TargetSplit.TRAINING, Optional.empty());
+    SplitAndClass nothing = new SplitAndClass(DestinationSplit.TRAINING, Optional.empty());
     List<String> sensors = model == null ? List.of() : model.source().joinedSensors();
     return new Reading(options, folder, model, classes, sensors, nothing, false);
   }
@@ -75,18 +75,18 @@ record Reading(
   /** Whether it is still open if tables are joined. Other recordings follow the training data. */
   boolean mayJoin() {
     return model == null
-        && place.split() != TargetSplit.TEST
+        && place.split() != DestinationSplit.TEST
         && !Boolean.FALSE.equals(options.series().joinFiles());
   }
 
   /** For the file of a test set. */
   Reading tested() {
-    return in(new SplitAndClass(TargetSplit.TEST, Optional.empty()), false);
+    return in(new SplitAndClass(DestinationSplit.TEST, Optional.empty()), false);
   }
 
   /** For a file in this one. */
   Reading in(SplitAndClass inner, boolean many) {
-    TargetSplit split = place.split() == TargetSplit.TEST ? place.split() : inner.split();
+    DestinationSplit split = place.split() == DestinationSplit.TEST ? place.split() : inner.split();
     return new Reading(
         options,
         folder,

@@ -14,7 +14,7 @@ import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.StagedGroups;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import java.util.TreeMap;
 final class RecordingGroups {
   private static final int MIN_GROUPS = 3;
 
-  private final Map<TargetSplit, List<Member>> members = new TreeMap<>();
+  private final Map<DestinationSplit, List<Member>> members = new TreeMap<>();
   private final Map<String, Long> persons = new LinkedHashMap<>();
   private long block;
   private int items;

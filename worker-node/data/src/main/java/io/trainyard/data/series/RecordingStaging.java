@@ -9,7 +9,7 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -56,14 +56,15 @@ final class RecordingStaging implements TrackSink {
   /** Windows overlap only within a block, so whole blocks can go to different splits. */
   private void cut(Track track, int[] channels, Windows windows) throws IOException {
     boolean classes = plan.numbers().isEmpty();
-    for (Stretch run : Stretch.of(track, classes || plan.usualRun() >= windows.length())) {
+    for (Segment run : Segment.of(track, classes || plan.usualRun() >= windows.length())) {
       long steps =
           classes
               ? plan.stepsOfLabel().getOrDefault(track.labelAt(run.from()), 0L)
               : plan.allSteps();
-      boolean whole = plan.tracks() >= MANY_TRACKS || track.place().split() == TargetSplit.TEST;
+      boolean whole =
+          plan.tracks() >= MANY_TRACKS || track.place().split() == DestinationSplit.TEST;
       long block = Math.max(steps / BLOCKS, windows.length());
-      for (Stretch part : whole ? List.of(run) : run.parts(block)) {
+      for (Segment part : whole ? List.of(run) : run.parts(block)) {
         if (!whole) {
           groups.nextBlock();
         }

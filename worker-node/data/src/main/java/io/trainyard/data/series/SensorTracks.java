@@ -1,6 +1,6 @@
 package io.trainyard.data.series;
 
-import io.trainyard.data.picture.folder.SensorArchive;
+import io.trainyard.data.series.folder.SensorArchive;
 import java.io.IOException;
 import java.util.List;
 

@@ -10,7 +10,7 @@ import io.trainyard.contract.dataset.SeriesSource.Windows;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.CellParser;
 import java.util.Collections;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ final class Survey implements TrackSink {
 
   @Override
   public void add(Track track) {
-    if (track.place().split() == TargetSplit.TEST) {
+    if (track.place().split() == DestinationSplit.TEST) {
       return;
     }
     source = source == null ? track.place().source() : source;
@@ -90,7 +90,7 @@ final class Survey implements TrackSink {
       }
     }
     lengths.add(track.length());
-    for (Stretch run : Stretch.of(track, true)) {
+    for (Segment run : Segment.of(track, true)) {
       String label = track.labelAt(run.from());
       if (!label.isEmpty()) {
         labels.add(label);

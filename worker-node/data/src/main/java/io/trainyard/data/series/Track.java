@@ -2,7 +2,7 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.SeriesSource;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.GapWords;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.cell.WordIndex;
@@ -32,7 +32,12 @@ record Track(
    * @param person empty if nothing names one
    */
   record Place(
-      SeriesSource source, String name, String file, long line, String person, TargetSplit split) {
+      SeriesSource source,
+      String name,
+      String file,
+      long line,
+      String person,
+      DestinationSplit split) {
     DatasetFault fault(String why) {
       return new DatasetFault(file, line == 0 ? null : line, null, why);
     }

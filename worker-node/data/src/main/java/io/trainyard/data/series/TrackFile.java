@@ -1,8 +1,8 @@
 package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.SeriesSource;
-import io.trainyard.data.picture.folder.SensorArchive;
-import io.trainyard.data.picture.folder.TableArchive;
+import io.trainyard.data.series.folder.SensorArchive;
+import io.trainyard.data.series.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.file.LayoutDetection;

@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ItemStaging implements AutoCloseable {
   /** The split that an item is added to. */
-  public enum TargetSplit {
+  public enum DestinationSplit {
     TRAINING,
     VALIDATION,
     TEST
   }
 
-  private final Map<TargetSplit, StagedItemFile> files;
+  private final Map<DestinationSplit, StagedItemFile> files;
   private final HoldOut holdOut;
   private final ClassNumbering classes = new ClassNumbering();
   private final Path folder;
   private @Nullable Path groupsFile;
 
-  private ItemStaging(Map<TargetSplit, StagedItemFile> files, Path folder, HoldOut holdOut) {
+  private ItemStaging(Map<DestinationSplit, StagedItemFile> files, Path folder, HoldOut holdOut) {
     this.files = files;
     this.folder = folder;
     this.holdOut = holdOut;
@@ -50,9 +50,9 @@ public final class ItemStaging implements AutoCloseable {
    */
   public static ItemStaging open(Path folder, StagingLimits limits, HoldOut holdOut)
       throws IOException {
-    ItemStaging staging = new ItemStaging(new EnumMap<>(TargetSplit.class), folder, holdOut);
+    ItemStaging staging = new ItemStaging(new EnumMap<>(DestinationSplit.class), folder, holdOut);
     try {
-      for (TargetSplit split : TargetSplit.values()) {
+      for (DestinationSplit split : DestinationSplit.values()) {
         staging.files.put(split, new StagedItemFile(folder, limits));
       }
       return staging;
@@ -62,14 +62,14 @@ public final class ItemStaging implements AutoCloseable {
     }
   }
 
-  public void add(TargetSplit split, String className, byte[] item, ItemOrigin origin)
+  public void add(DestinationSplit split, String className, byte[] item, ItemOrigin origin)
       throws IOException {
     add(split, className, item);
     file(split).add(origin);
   }
 
   /** For a format whose items have no origins. */
-  public void add(TargetSplit split, String className, byte[] item) throws IOException {
+  public void add(DestinationSplit split, String className, byte[] item) throws IOException {
     file(split).add(classes.numberOf(className), item);
   }
 
@@ -81,7 +81,7 @@ public final class ItemStaging implements AutoCloseable {
   public StagedPool pool(int itemBytes, boolean numberLabel) throws IOException {
     List<StagedItems> items = new ArrayList<>();
     List<OriginFile> origins = new ArrayList<>();
-    for (TargetSplit split : TargetSplit.values()) {
+    for (DestinationSplit split : DestinationSplit.values()) {
       items.add(file(split).items(itemBytes, classes.sortedPositions()));
       origins.add(file(split).origins());
     }
@@ -98,7 +98,7 @@ public final class ItemStaging implements AutoCloseable {
     return files.values().stream().mapToLong(StagedItemFile::items).sum();
   }
 
-  private StagedItemFile file(TargetSplit split) {
+  private StagedItemFile file(DestinationSplit split) {
     return Objects.requireNonNull(files.get(split));
   }
 
@@ -114,7 +114,7 @@ public final class ItemStaging implements AutoCloseable {
   /** Returns the validation items, or empty if there are none. */
   public Optional<IndexedItems> validation(ItemShape shape, NumberFormat format)
       throws IOException {
-    return items(TargetSplit.VALIDATION, shape.size() * format.bytes())
+    return items(DestinationSplit.VALIDATION, shape.size() * format.bytes())
         .map(items -> new StagedItemSource(items, shape, format));
   }
 
@@ -126,20 +126,20 @@ public final class ItemStaging implements AutoCloseable {
 
   /** Returns the training items as they were added. No items can be added afterwards. */
   public StagedItems trainingItems(int itemBytes) throws IOException {
-    return file(TargetSplit.TRAINING).items(itemBytes, classes.sortedPositions());
+    return file(DestinationSplit.TRAINING).items(itemBytes, classes.sortedPositions());
   }
 
   /** Returns the validation items as they were added, or empty if there are none. */
   public Optional<StagedItems> validationItems(int itemBytes) throws IOException {
-    return items(TargetSplit.VALIDATION, itemBytes);
+    return items(DestinationSplit.VALIDATION, itemBytes);
   }
 
   /** Returns the test items as they were added, or empty if there are none. */
   public Optional<StagedItems> testItems(int itemBytes) throws IOException {
-    return items(TargetSplit.TEST, itemBytes);
+    return items(DestinationSplit.TEST, itemBytes);
   }
 
-  private Optional<StagedItems> items(TargetSplit split, int itemBytes) throws IOException {
+  private Optional<StagedItems> items(DestinationSplit split, int itemBytes) throws IOException {
     return file(split).items() == 0
         ? Optional.empty()
         : Optional.of(file(split).items(itemBytes, classes.sortedPositions()));
@@ -148,11 +148,11 @@ public final class ItemStaging implements AutoCloseable {
   /** Returns the number of items of each class, in the final order of the classes. */
   public ClassCounts balance() {
     int[] positions = classes.sortedPositions();
-    long[] training = file(TargetSplit.TRAINING).counts(positions);
-    long[] validation = file(TargetSplit.VALIDATION).counts(positions);
+    long[] training = file(DestinationSplit.TRAINING).counts(positions);
+    long[] validation = file(DestinationSplit.VALIDATION).counts(positions);
     Arrays.setAll(training, i -> training[i] + validation[i]);
     return new ClassCounts(
-        classes.sortedNames(), training, file(TargetSplit.TEST).counts(positions));
+        classes.sortedNames(), training, file(DestinationSplit.TEST).counts(positions));
   }
 
   @Override

@@ -8,7 +8,7 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
@@ -62,7 +62,7 @@ final class RowStaging {
       int[] textColumns,
       int classColumn,
       LabelCells labels,
-      TargetSplit split,
+      DestinationSplit split,
       Function<Row, ItemOrigin> origins)
       throws IOException {
     String file = table.text().name();

@@ -17,7 +17,7 @@ import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagingLimits;
@@ -124,7 +124,7 @@ public final class TableDatasetReader {
         textPositions,
         classes.index(),
         new LabelCells(classes, classes.syntax()),
-        TargetSplit.TRAINING,
+        DestinationSplit.TRAINING,
         arranging.recorder(table.layout(), test.isPresent() ? file : ""));
     if (test.isPresent()) {
       try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
@@ -146,7 +146,7 @@ public final class TableDatasetReader {
                 syntax == null
                     ? null
                     : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax)),
-            TargetSplit.TEST,
+            DestinationSplit.TEST,
             arranging.recorder(other.layout(), test.get().name()));
       }
     }

@@ -14,14 +14,14 @@ import java.util.List;
 final class TableItemSource implements IndexedItems {
   private final StagedItems rows;
   private final CategoryRenumbering inputs;
-  private final ItemEncoder encoder;
+  private final RowPreparer preparer;
   private final ItemShape shape;
   private final TextSlots texts;
 
   TableItemSource(StagedItems rows, CategoryRenumbering inputs) {
     this.rows = rows;
     this.inputs = inputs;
-    this.encoder = new ItemEncoder(inputs.preparation());
+    this.preparer = new RowPreparer(inputs.preparation());
     this.texts = TextSlots.of(inputs.preparation());
     this.shape = ItemShape.of(inputs.preparation().itemSize());
   }
@@ -53,13 +53,13 @@ final class TableItemSource implements IndexedItems {
 
   @Override
   public void read(long index, ByteBuffer into) throws IOException {
-    int numberBytes = encoder.inputs() * Double.BYTES;
+    int numberBytes = preparer.inputs() * Double.BYTES;
     ByteBuffer row = ByteBuffer.allocate(rows.itemBytes());
     rows.read(index, row);
-    double[] values = new double[encoder.inputs()];
+    double[] values = new double[preparer.inputs()];
     row.flip().asDoubleBuffer().get(values);
     List<String> cutTexts = texts.read(row.array(), numberBytes);
-    for (float number : encoder.encode(inputs.withFinalPositions(values), cutTexts)) {
+    for (float number : preparer.encode(inputs.withFinalPositions(values), cutTexts)) {
       into.putFloat(number);
     }
     into.put(row.slice(numberBytes, texts.bytes()));

@@ -78,12 +78,12 @@ public final class TableRows implements Closeable {
   }
 
   /**
-   * Returns an encoder that understands the cells of this file, such as its decimal commas.
+   * Returns a preparer that understands the cells of this file, such as its decimal commas.
    *
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file has none of
    *     the columns
    */
-  public PredictionRowEncoder encoder(TablePreparation preparation) {
+  public PredictionRowPreparer preparer(TablePreparation preparation) {
     List<InputColumn> inputs = preparation.inputs();
     TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
     List<String> learned = preparation.learnedColumns();
@@ -103,7 +103,7 @@ public final class TableRows implements Closeable {
     }
     for (int i = 0; i < inputs.size(); i++) {
       int column = found[i];
-      NumericColumnFormat known = PredictionRowEncoder.syntax(inputs.get(i));
+      NumericColumnFormat known = PredictionRowPreparer.syntax(inputs.get(i));
       NumericColumnFormat syntax = syntaxes[i];
       if (column >= 0 && known != null && syntax != null) {
         meanings.addAll(
@@ -111,7 +111,7 @@ public final class TableRows implements Closeable {
                 table.profiles().get(column), column, columns().get(column), known, syntax));
       }
     }
-    return new PredictionRowEncoder(preparation, names, syntaxes, meanings);
+    return new PredictionRowPreparer(preparation, names, syntaxes, meanings);
   }
 
   /** The names of the columns with numbers, except ids. */

@@ -11,10 +11,9 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.picture.folder.ArchivePath;
-import io.trainyard.data.picture.folder.TextArchive;
 import io.trainyard.data.split.FileArrangement;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
@@ -23,7 +22,7 @@ import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagingLimits;
@@ -96,7 +95,7 @@ public final class TextFolderReader {
       TextFolderReader reader = new TextFolderReader(staging, width, options);
       reader.addAll(archive, "", UnaryOperator.identity());
       if (test.isPresent()) {
-        reader.addAll(test.get(), test.get().name() + "/", split -> TargetSplit.TEST);
+        reader.addAll(test.get(), test.get().name() + "/", split -> DestinationSplit.TEST);
       }
       return reader.toDataset();
     } catch (IOException | RuntimeException e) {
@@ -135,7 +134,8 @@ public final class TextFolderReader {
     return Optional.empty();
   }
 
-  private void addAll(DatasetFile file, String archiveName, UnaryOperator<TargetSplit> target)
+  private void addAll(
+      DatasetFile file, String archiveName, UnaryOperator<DestinationSplit> destination)
       throws IOException {
     try (TextArchive archive = TextArchive.open(file, staging.classes().sortedNames())) {
       archive
@@ -145,7 +145,7 @@ public final class TextFolderReader {
                 if (text.isPresent()) {
                   add(
                       text.get(),
-                      target.apply(split),
+                      destination.apply(split),
                       className,
                       ItemOrigin.ofFile(archiveName + path.whole()));
                 }
@@ -154,7 +154,7 @@ public final class TextFolderReader {
     }
   }
 
-  private void add(TextFile file, TargetSplit split, String className, ItemOrigin origin)
+  private void add(TextFile file, DestinationSplit split, String className, ItemOrigin origin)
       throws IOException {
     ByteBuffer item = ByteBuffer.allocate(itemBytes());
     texts.write(List.of(file.text()), item);

@@ -215,7 +215,7 @@ final class TrainedColumnMatcher {
     boolean comma = ColumnDetection.suggestDecimalComma(table.layout(), table.profiles());
     @Nullable NumericColumnFormat[] syntaxes = new NumericColumnFormat[preparation.inputs().size()];
     for (int i = 0; i < syntaxes.length; i++) {
-      NumericColumnFormat trained = PredictionRowEncoder.syntax(preparation.inputs().get(i));
+      NumericColumnFormat trained = PredictionRowPreparer.syntax(preparation.inputs().get(i));
       syntaxes[i] =
           found[i] < 0 || trained == null
               ? trained
@@ -230,7 +230,7 @@ final class TrainedColumnMatcher {
   private boolean isWrittenAlike(ProfiledTable table, int[] found) {
     long agreeing = 0;
     for (int i = 0; i < preparation.inputs().size(); i++) {
-      NumericColumnFormat trained = PredictionRowEncoder.syntax(preparation.inputs().get(i));
+      NumericColumnFormat trained = PredictionRowPreparer.syntax(preparation.inputs().get(i));
       if (found[i] >= 0 && trained != null) {
         agreeing += ColumnDetection.agreement(table.profiles().get(found[i]), trained);
       }

@@ -404,7 +404,8 @@ class PictureDatasetReaderTest {
       ByteBuffer item = ByteBuffer.allocate(dataset.training().itemBytes());
       dataset.training().read(0, item);
 
-      byte[] png = ItemPictureEncoder.encodePng(dataset.training().itemShape(), item).orElseThrow();
+      byte[] png =
+          ItemPicturePreparer.encodePng(dataset.training().itemShape(), item).orElseThrow();
 
       BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
       assertThat(List.of(image.getWidth(), image.getHeight())).containsExactly(8, 8);

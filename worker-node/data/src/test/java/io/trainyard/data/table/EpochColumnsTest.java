@@ -44,14 +44,14 @@ class EpochColumnsTest {
   void aNameAndValuesOfTimesMakeADateThatPredictionsTakeInAnySpelling(String name, String suffix)
       throws IOException {
     try (ParsedDataset table = read(name, NEW_YEAR, suffix, "label=kind")) {
-      PredictionRowEncoder encoder =
-          new PredictionRowEncoder((TablePreparation) Objects.requireNonNull(table.preparation()));
+      PredictionRowPreparer preparer =
+          new PredictionRowPreparer((TablePreparation) Objects.requireNonNull(table.preparation()));
 
       assertThat(TableFixture.column(table, name).use()).isEqualTo(ColumnUse.DATE);
       assertThat(TableFixture.column(table, name).lowest()).isEqualTo("2024-01-01");
       for (Object cell :
           List.of("2024-01-01", "1704067200000", NEW_YEAR, 1e3 * NEW_YEAR, 1e9 * NEW_YEAR)) {
-        assertThat(encoder.encode(Map.of(name, cell)).numbers())
+        assertThat(preparer.encode(Map.of(name, cell)).numbers())
             .as("%s", cell)
             .isEqualTo(TableFixture.item(table, 0));
       }

@@ -101,7 +101,7 @@ class FileFormatsTest {
       assertThat(table.balance().names()).containsExactly("A & B", "C");
       assertThat(TableFixture.value(table, 5, 0)).isCloseTo(6.25, within(1e-5));
       assertThat(TableFixture.column(table, "day").use()).isEqualTo(ColumnUse.DATE);
-      PredictionRowEncoderTest.assertSameNumbers(table, file, folder);
+      PredictionRowPreparerTest.assertSameNumbers(table, file, folder);
     }
     assertThat(folder).isDirectoryNotContaining("glob:**table-*");
   }

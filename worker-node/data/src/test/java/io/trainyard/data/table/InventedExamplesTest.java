@@ -51,9 +51,9 @@ class InventedExamplesTest {
 
     assertThat(invented.inputs().get(0).example()).isEqualTo(example);
     assertThat(InventedExamples.of(invented)).isEqualTo(invented);
-    PredictionRowEncoder encoder = new PredictionRowEncoder(invented);
-    encoder.encode(Map.of("x", example));
-    assertThat(encoder.notes()).isEmpty();
+    PredictionRowPreparer preparer = new PredictionRowPreparer(invented);
+    preparer.encode(Map.of("x", example));
+    assertThat(preparer.notes()).isEmpty();
   }
 
   @ParameterizedTest
@@ -79,12 +79,12 @@ class InventedExamplesTest {
 
   @Test
   void aShareInAColumnOfPercentagesIsStillNoted() {
-    PredictionRowEncoder encoder =
-        new PredictionRowEncoder(
+    PredictionRowPreparer preparer =
+        new PredictionRowPreparer(
             InventedExamples.of(table(NumericColumnFormat.DECIMAL_POINT, "7 %", 41, 20)));
 
-    encoder.encode(Map.of("x", 0.4));
+    preparer.encode(Map.of("x", 0.4));
 
-    assertThat(encoder.notes()).singleElement().asString().contains("learned in percent");
+    assertThat(preparer.notes()).singleElement().asString().contains("learned in percent");
   }
 }

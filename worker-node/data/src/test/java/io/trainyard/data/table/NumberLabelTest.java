@@ -252,12 +252,12 @@ class NumberLabelTest {
 
   @Test
   void aHugeCellOfAPredictionCountsAsMissing() throws IOException {
-    PredictionRowEncoder encoder =
-        new PredictionRowEncoder(
+    PredictionRowPreparer preparer =
+        new PredictionRowPreparer(
             (TablePreparation) Objects.requireNonNull(read(60, i -> 10 * i).preparation()));
 
-    assertThat(encoder.encode(Map.of("area", "1e39", "garden", "no")).numbers())
-        .isEqualTo(encoder.encode(Map.of("area", "", "garden", "no")).numbers());
-    assertThat(encoder.notes()).singleElement().asString().contains("\"1e39\"");
+    assertThat(preparer.encode(Map.of("area", "1e39", "garden", "no")).numbers())
+        .isEqualTo(preparer.encode(Map.of("area", "", "garden", "no")).numbers());
+    assertThat(preparer.notes()).singleElement().asString().contains("\"1e39\"");
   }
 }

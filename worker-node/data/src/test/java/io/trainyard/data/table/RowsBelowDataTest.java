@@ -66,7 +66,7 @@ class RowsBelowDataTest {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
       try (TableRows rows = TableRows.open(file, folder, preparation)) {
         assertThat(all(rows)).hasSize(ROWS);
-        assertThat(rows.encoder(preparation).notes())
+        assertThat(rows.preparer(preparation).notes())
             .anySatisfy(RowsBelowDataTest::saysThatLinesWereSkipped);
       }
     }

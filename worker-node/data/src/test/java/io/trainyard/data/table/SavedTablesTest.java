@@ -163,7 +163,7 @@ class SavedTablesTest {
     try (ParsedDataset table = tables.read(file, Optional.empty(), "label=" + label)) {
       assertThat(table.features()).hasSizeGreaterThanOrEqualTo(numbers);
       assertThat(table.training().items()).isEqualTo(count);
-      PredictionRowEncoderTest.assertSameNumbers(table, file, folder);
+      PredictionRowPreparerTest.assertSameNumbers(table, file, folder);
     }
   }
 
@@ -192,7 +192,7 @@ class SavedTablesTest {
           .extracting(count -> count.name() + " " + count.training())
           .containsExactly(classes.split(", "));
       assertThat(table.faultCount()).isZero();
-      PredictionRowEncoderTest.assertSameNumbers(table, file, folder);
+      PredictionRowPreparerTest.assertSameNumbers(table, file, folder);
     }
   }
 }

@@ -39,15 +39,15 @@ class TableRowsTest {
         TableRows same = open("Kind,Bill Length (mm),x.1\nlarge,30,12\n");
         TableRows other = open("x1,x.1,bill length mm\n1,2,30\n")) {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
-      PredictionRowEncoder encoder = same.encoder(preparation);
+      PredictionRowPreparer preparer = same.preparer(preparation);
       float[] expected =
-          new PredictionRowEncoder(preparation)
+          new PredictionRowPreparer(preparation)
               .encode(Map.of("bill_length_mm", 30, "x_1", 12))
               .numbers();
 
-      assertThat(encoder.encode(same.next().orElseThrow()).numbers()).isEqualTo(expected);
-      assertThat(encoder.notes()).isEmpty();
-      PredictionRowEncoder unclear = other.encoder(preparation);
+      assertThat(preparer.encode(same.next().orElseThrow()).numbers()).isEqualTo(expected);
+      assertThat(preparer.notes()).isEmpty();
+      PredictionRowPreparer unclear = other.preparer(preparation);
       unclear.encode(other.next().orElseThrow());
       assertThat(unclear.notes()).singleElement().asString().contains("There is no column x_1");
     }
@@ -60,12 +60,12 @@ class TableRowsTest {
     try (ParsedDataset read = tables.read("kind,size,length\n" + rows, "label=kind");
         TableRows with = open("name,size,length\nOne,1,2\nTwo,,3\nSumme:,1,5\n", read);
         TableRows only = open("name,size,length\nTotal,1,2\n", read)) {
-      PredictionRowEncoder encoder =
-          with.encoder((TablePreparation) Objects.requireNonNull(read.preparation()));
+      PredictionRowPreparer preparer =
+          with.preparer((TablePreparation) Objects.requireNonNull(read.preparation()));
       assertThat(with.next().orElseThrow()).containsEntry("name", "One");
       assertThat(with.next().orElseThrow()).containsEntry("name", "Two");
       assertThat(with.next()).isEmpty();
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly("One line that does not belong to the table was skipped.");
       assertThat(only.next()).isPresent();
     }
@@ -98,14 +98,14 @@ class TableRowsTest {
             tables.read("date,length,kind\n" + rows("2024-03-%3$02d,%2$s,%1$s\n"));
         TableRows rows = open("date,length\n03/01/2024,1\n03/02/2024,2\n03/05/2024,2\n")) {
       TablePreparation preparation = (TablePreparation) Objects.requireNonNull(read.preparation());
-      PredictionRowEncoder encoder = rows.encoder(preparation);
+      PredictionRowPreparer preparer = rows.preparer(preparation);
 
-      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+      assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .isEqualTo(
-              new PredictionRowEncoder(preparation)
+              new PredictionRowPreparer(preparation)
                   .encode(Map.of("date", "2024-03-01", "length", 1))
                   .numbers());
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly("In column date, 03/01/2024 was read as 2024-03-01.");
     }
   }

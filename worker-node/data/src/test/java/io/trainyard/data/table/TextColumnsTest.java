@@ -250,12 +250,12 @@ class TextColumnsTest {
   void saysWhichNewTextsAreEmptyOrCut() throws IOException {
     try (ParsedDataset read =
         tables.read(lines("review,label\n", 30, i -> sentence(i) + "," + label(i)))) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(read));
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(read));
 
-      assertThat(encoder.encode(Map.of("Review", " ")).texts()).containsExactly("");
-      assertThat(encoder.encode(Map.of("review", "中".repeat(99))).texts())
+      assertThat(preparer.encode(Map.of("Review", " ")).texts()).containsExactly("");
+      assertThat(preparer.encode(Map.of("review", "中".repeat(99))).texts())
           .containsExactly("中".repeat(85));
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly(
               "Column review has no text.",
               "Of a long text in column review, only the first 256 bytes are read.");
@@ -265,9 +265,9 @@ class TextColumnsTest {
   private List<ItemContent> predicted(String table, TablePreparation model) throws IOException {
     List<ItemContent> items = new ArrayList<>();
     try (TableRows rows = TableRows.open(tables.file("new.csv", table), tables.folder(), model)) {
-      PredictionRowEncoder encoder = rows.encoder(model);
+      PredictionRowPreparer preparer = rows.preparer(model);
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-        items.add(encoder.encode(row.get()));
+        items.add(preparer.encode(row.get()));
       }
     }
     return items;

@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.picture.folder.TextArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;

@@ -35,11 +35,11 @@ class TrainedColumnMatcherTest {
     assertThat(preparation).isNotNull();
     List<float[]> items = new ArrayList<>();
     try (TableRows rows = TableRows.open(tables.file(file, text), folder, preparation)) {
-      PredictionRowEncoder encoder = rows.encoder(preparation);
+      PredictionRowPreparer preparer = rows.preparer(preparation);
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
-        items.add(encoder.encode(row.get()).numbers());
+        items.add(preparer.encode(row.get()).numbers());
       }
-      assertThat(encoder.notes()).isEmpty();
+      assertThat(preparer.notes()).isEmpty();
     }
     return items;
   }

@@ -100,12 +100,13 @@ class TypedTablesTest {
       assertThat(day.use()).isEqualTo(ColumnUse.DATE);
       assertThat(day.lowest()).isEqualTo("2024-03-01");
 
-      PredictionRowEncoder encoder =
-          new PredictionRowEncoder((TablePreparation) Objects.requireNonNull(read.preparation()));
+      PredictionRowPreparer preparer =
+          new PredictionRowPreparer((TablePreparation) Objects.requireNonNull(read.preparation()));
       float[] expected = TableFixture.item(read, 1);
-      assertThat(encoder.encode(Map.of("created_at", "2024-03-02T12:00", "length", 1.25)).numbers())
+      assertThat(
+              preparer.encode(Map.of("created_at", "2024-03-02T12:00", "length", 1.25)).numbers())
           .isEqualTo(expected);
-      assertThat(encoder.encode(Map.of("created_at", 45353.5, "length", 1.25)).numbers())
+      assertThat(preparer.encode(Map.of("created_at", 45353.5, "length", 1.25)).numbers())
           .isEqualTo(expected);
     }
   }

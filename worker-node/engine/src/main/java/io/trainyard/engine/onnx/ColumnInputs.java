@@ -4,7 +4,7 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -88,13 +88,13 @@ final class ColumnInputs {
 
   /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
   private String withDatesInSeconds(String values) {
-    if (numbers.stream().noneMatch(PredictionRowEncoder::isDate)) {
+    if (numbers.stream().noneMatch(PredictionRowPreparer::isDate)) {
       return values;
     }
     String limits =
         graph.doubles(
             numbers.stream()
-                .map(PredictionRowEncoder::isDate)
+                .map(PredictionRowPreparer::isDate)
                 .mapToDouble(date -> date ? EpochTime.MAX_SECONDS : Double.POSITIVE_INFINITY)
                 .toArray());
     String ratio = graph.doubles(EpochTime.UNIT_RATIO);
@@ -123,7 +123,7 @@ final class ColumnInputs {
             "Less",
             List.of(
                 graph.add("Abs", List.of(scaled)),
-                graph.floats(List.of(), (float) PredictionRowEncoder.FARTHEST)));
+                graph.floats(List.of(), (float) PredictionRowPreparer.FARTHEST)));
     return graph.add("Where", List.of(usable, scaled, standardisedFills()));
   }
 

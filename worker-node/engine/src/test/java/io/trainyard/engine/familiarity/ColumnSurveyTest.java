@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.UnfamiliarCell;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -35,7 +35,7 @@ class ColumnSurveyTest {
   }
 
   private static float[] petal(String colour, double length) {
-    return new PredictionRowEncoder(PETALS)
+    return new PredictionRowPreparer(PETALS)
         .encode(Map.of("colour", colour, "length", length))
         .numbers();
   }

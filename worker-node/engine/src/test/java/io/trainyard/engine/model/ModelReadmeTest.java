@@ -13,7 +13,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -103,7 +103,7 @@ class ModelReadmeTest {
 
     List<String> said = plainJava(rows.size(), program(file), file, csv);
 
-    PredictionRowEncoder encoder = new PredictionRowEncoder(preparation);
+    PredictionRowPreparer encoder = new PredictionRowPreparer(preparation);
     assertThat(said).hasSize(rows.size());
     for (int i = 0; i < rows.size(); i++) {
       assertThat(said.get(i)).as("%s", rows.get(i)).isNotEmpty();

@@ -18,7 +18,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.data.table.InventedExamples;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.SampleItems;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -83,7 +83,7 @@ record EncodedSample(
     float[] cells =
         others.isEmpty()
             ? new float[0]
-            : new PredictionRowEncoder(example.preparation())
+            : new PredictionRowPreparer(example.preparation())
                 .encode(example.rows().get(0))
                 .numbers();
     float[] numbers = Arrays.copyOf(cells, table.itemSize());

@@ -12,7 +12,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.InvalidModelException;
@@ -54,7 +54,7 @@ class SafeguardedExportTest {
   @TempDir Path folder;
 
   private static float[] row(String colour, double length) {
-    return new PredictionRowEncoder(TABLE)
+    return new PredictionRowPreparer(TABLE)
         .encode(Map.of("colour", colour, "length", length))
         .numbers();
   }

@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.InventedExamples;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.engine.model.TrainedModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
 
   /** The probabilities that the network itself gives for these rows. */
   float[][] predictions(TrainedModel model) {
-    PredictionRowEncoder encoder = new PredictionRowEncoder(preparation);
+    PredictionRowPreparer encoder = new PredictionRowPreparer(preparation);
     return model.predictNumbers(rows.stream().map(row -> encoder.encode(row).numbers()).toList());
   }
 }

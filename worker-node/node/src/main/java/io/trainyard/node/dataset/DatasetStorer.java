@@ -53,11 +53,12 @@ final class DatasetStorer {
 
   /** A source of a dataset; opened only if it is not stored yet. */
   interface IngestSource {
-    /** Opens the source, passes its content to the target and closes it. */
-    PublishedDataset open(IngestTarget target, StoreProgressListener progress) throws IOException;
+    /** Opens the source, passes its content to the destination and closes it. */
+    PublishedDataset open(IngestDestination destination, StoreProgressListener progress)
+        throws IOException;
 
     /** Stores what the source contains. */
-    interface IngestTarget {
+    interface IngestDestination {
       /** Packs items into chunks and stores them. */
       PublishedDataset storeItems(NewDatasetItems input) throws IOException;
 
@@ -147,7 +148,7 @@ final class DatasetStorer {
       List<String> stored,
       StoreProgressListener progress) {
     try {
-      return source.open(targetFor(name, digest, stored, withDiskCheck(progress)), progress);
+      return source.open(destinationFor(name, digest, stored, withDiskCheck(progress)), progress);
     } catch (IOException e) {
       // Most reads fail because the disk is full, and that message is clearer.
       disk.check();
@@ -156,9 +157,9 @@ final class DatasetStorer {
     }
   }
 
-  private IngestSource.IngestTarget targetFor(
+  private IngestSource.IngestDestination destinationFor(
       String name, String digest, List<String> stored, StoreProgressListener progress) {
-    return new IngestSource.IngestTarget() {
+    return new IngestSource.IngestDestination() {
       @Override
       public PublishedDataset storeItems(NewDatasetItems input) throws IOException {
         return publisher.publish(

@@ -23,7 +23,7 @@ import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
 import io.trainyard.node.dataset.DatasetStorer.IngestSource;
-import io.trainyard.node.dataset.DatasetStorer.IngestSource.IngestTarget;
+import io.trainyard.node.dataset.DatasetStorer.IngestSource.IngestDestination;
 import io.trainyard.node.dataset.StagingDirectories.StagingDirectory;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
@@ -102,22 +102,22 @@ public final class DatasetsService implements Datasets {
     };
   }
 
-  private PublishedDataset openMnist(IngestTarget target, StoreProgressListener progress)
+  private PublishedDataset openMnist(IngestDestination destination, StoreProgressListener progress)
       throws IOException {
     MnistFinder.Found found = mnist.find(progress);
     StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
     try (StagingDirectory directory = stagingDirectories.create();
         ParsedDataset dataset =
             IdxDatasetReader.read(found.files(), directory.folder(), limits, HoldOut.NONE)) {
-      return target.storeItems(NewDatasetItems.of(dataset, found.source()));
+      return destination.storeItems(NewDatasetItems.of(dataset, found.source()));
     }
   }
 
-  private PublishedDataset openSynthetic(IngestTarget target, StoreProgressListener progress)
-      throws IOException {
+  private PublishedDataset openSynthetic(
+      IngestDestination destination, StoreProgressListener progress) throws IOException {
     // The digits are generated, so there is no reading step to report.
     progress.stored(0, synthetic.training().items() + synthetic.test().items());
-    return target.storeItems(
+    return destination.storeItems(
         new NewDatasetItems(
             DatasetManifest.IMAGE_CLASSIFICATION,
             synthetic.training(),
@@ -137,20 +137,21 @@ public final class DatasetsService implements Datasets {
     return ingest(
         DatasetName.validate(upload.name()),
         UploadDigest.of(upload),
-        (target, progress) -> {
+        (destination, progress) -> {
           try (StagingDirectory directory = stagingDirectories.create();
               ParsedDataset dataset = uploadParser.read(upload, directory.folder())) {
             if (dataset.faultCount() > 0) {
               throw StagedUploads.faultsRefused(dataset);
             }
-            return target.storeItems(NewDatasetItems.of(dataset, UPLOAD));
+            return destination.storeItems(NewDatasetItems.of(dataset, UPLOAD));
           }
         });
   }
 
   /** Stores a dataset of another cluster; if its name is taken, adds a part of its id to it. */
   public StoreAnswer importDataset(ImportableDataset dataset) {
-    return ingest(nameOf(dataset), dataset.id(), (target, progress) -> target.storeChunks(dataset));
+    return ingest(
+        nameOf(dataset), dataset.id(), (destination, progress) -> destination.storeChunks(dataset));
   }
 
   /** A dataset that is stored already keeps its names. */
@@ -183,7 +184,7 @@ public final class DatasetsService implements Datasets {
         return ingest(
             name,
             digest,
-            (target, progress) -> target.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
+            (destination, progress) -> destination.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
       }
 
       @Override

@@ -11,7 +11,7 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.picture.ItemPictureEncoder;
+import io.trainyard.data.picture.ItemPicturePreparer;
 import io.trainyard.data.series.RecordingSamples;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -114,7 +114,7 @@ public final class ItemSampler {
       ItemShape shape, NumberFormat format, List<Feature> features, String label, ByteBuffer item)
       throws IOException {
     Optional<byte[]> png =
-        format == NumberFormat.BYTE ? ItemPictureEncoder.encodePng(shape, item) : Optional.empty();
+        format == NumberFormat.BYTE ? ItemPicturePreparer.encodePng(shape, item) : Optional.empty();
     return png.map(bytes -> ItemSample.picture(label, bytes))
         .orElseGet(() -> ItemSample.row(label, values(shape, format, features, item)));
   }

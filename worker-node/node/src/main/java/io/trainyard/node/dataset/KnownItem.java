@@ -10,7 +10,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.picture.ItemPictureEncoder;
+import io.trainyard.data.picture.ItemPicturePreparer;
 import io.trainyard.data.table.cell.ValueText;
 import java.io.IOException;
 import java.util.Base64;
@@ -58,7 +58,8 @@ final class KnownItem {
       throws IOException {
     ItemShape shape = new ItemShape(manifest.itemShape());
     return Base64.getEncoder()
-        .encodeToString(ItemPictureEncoder.encodePng(shape, chunk.item(index), side).orElseThrow());
+        .encodeToString(
+            ItemPicturePreparer.encodePng(shape, chunk.item(index), side).orElseThrow());
   }
 
   private static Map<String, String> originalCells(StoredOrigins stored, ItemOrigin origin) {

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.data.archive.ArchivePath;
 import java.util.Optional;
 
 /** Tells the classes of pictures that do not lie in a folder for each class. */

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.ClassNumbering;
 import java.util.HashMap;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package io.trainyard.data.picture.folder;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.TableRows;
 import io.trainyard.data.table.cell.CellParser;

@@ -1,5 +1,10 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.LeftOutFiles;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.staging.DatasetFile;
@@ -87,7 +92,7 @@ public final class PictureArchive implements AutoCloseable {
       return new PictureArchive(
           zip,
           PlaceDetection.find(
-              zip, folder, new PictureLayout(knownClasses, label.classLevel()), label));
+              zip, folder, new FolderLayout(knownClasses, label.classLevel()), label));
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;

@@ -1,6 +1,9 @@
 package io.trainyard.data.picture.folder;
 
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.SplitAndClass;
 import java.util.Optional;
 
 /**
@@ -9,7 +12,7 @@ import java.util.Optional;
  * @param note a sentence that says where the classes come from, if not from the folders
  */
 record PicturePlaces(
-    PictureLayout layout, ClassSource source, Optional<String> note, LabelChoice choice) {
+    FolderLayout layout, ClassSource source, Optional<String> note, LabelChoice choice) {
   SplitAndClass find(ArchivePath picture) {
     SplitAndClass place = layout.find(picture);
     return place.className().isPresent()

@@ -3,9 +3,14 @@ package io.trainyard.data.picture.folder;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchiveContent;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.LeftOutFiles;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,13 +29,13 @@ final class PlaceDetection {
   private static final int MAX_NAMES = 10_000;
 
   private final UntrustedZipFile zip;
-  private final PictureLayout layout;
+  private final FolderLayout layout;
   private final LabelChoice choice;
   private final Set<String> namesWithoutClass = new HashSet<>();
   private final FileNameClasses fileNames = new FileNameClasses();
   private final List<ZipEntry> tables = new ArrayList<>();
 
-  private PlaceDetection(UntrustedZipFile zip, PictureLayout layout, LabelChoice choice) {
+  private PlaceDetection(UntrustedZipFile zip, FolderLayout layout, LabelChoice choice) {
     this.choice = choice;
     this.zip = zip;
     this.layout = layout;
@@ -43,7 +48,7 @@ final class PlaceDetection {
    * @param layout still empty
    */
   static PicturePlaces find(
-      UntrustedZipFile zip, Path folder, PictureLayout layout, LabelChoice choice)
+      UntrustedZipFile zip, Path folder, FolderLayout layout, LabelChoice choice)
       throws IOException {
     PlaceDetection detection = new PlaceDetection(zip, layout, choice);
     detection.readLayout();
@@ -101,7 +106,7 @@ final class PlaceDetection {
             if (namesWithoutClass.size() < MAX_NAMES) {
               namesWithoutClass.add(path.stem());
             }
-            if (place.split() == TargetSplit.TRAINING) {
+            if (place.split() == DestinationSplit.TRAINING) {
               fileNames.add(path);
             }
           }

@@ -39,8 +39,8 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
     return table.options().split() != null
         ? NONE
         : read(table).stream()
-            .filter(ids -> ids.verdict() != RepeatedIds.Verdict.NONE)
-            .min(Comparator.comparing(RepeatedIds::verdict))
+            .filter(ids -> ids.certainty() != RepeatedIds.Certainty.NONE)
+            .min(Comparator.comparing(RepeatedIds::certainty))
             .map(ids -> detected(table, ids))
             .orElse(NONE);
   }
@@ -100,7 +100,7 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
   private static GroupColumn detected(TableScan table, RepeatedIds ids) {
     TableColumn column = ids.column();
     String name = Words.printable(column.name());
-    if (ids.verdict() != RepeatedIds.Verdict.PERHAPS
+    if (ids.certainty() != RepeatedIds.Certainty.PERHAPS
         && (!column.isInput() || isDispensable(table, column))) {
       Map<String, String> none = Map.of("group", UploadOptions.NO_GROUP);
       return new GroupColumn(

@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
  */
 final class RepeatedIds {
   /** How sure it is that rows belong together; the surest first. */
-  enum Verdict {
+  enum Certainty {
     INDIVIDUALS,
     IDS,
     PERHAPS,
@@ -108,27 +108,27 @@ final class RepeatedIds {
     return example;
   }
 
-  Verdict verdict() {
+  Certainty certainty() {
     int ids = firstLabels.size();
     int repeats = rows - ids;
     boolean coded = 10 * codes >= 9 * rows;
     boolean individuals = name == IdName.ID_OF_INDIVIDUAL || (name == IdName.INDIVIDUAL && coded);
     if (individuals && ids >= MIN_INDIVIDUALS && repeats * RARE >= rows) {
-      return Verdict.INDIVIDUALS;
+      return Certainty.INDIVIDUALS;
     }
     if (name != IdName.OTHER) {
       boolean enough =
           ids >= (name == IdName.ID ? MIN_IDS : MIN_INDIVIDUALS) && 5 * repeats >= rows;
       if (!enough || !labelsDifferAtMost(LOOSE)) {
-        return Verdict.NONE;
+        return Certainty.NONE;
       }
       // The id of a shop or a product may be just what the model should learn from.
-      return labelsDifferAtMost(TIGHT) ? Verdict.IDS : Verdict.PERHAPS;
+      return labelsDifferAtMost(TIGHT) ? Certainty.IDS : Certainty.PERHAPS;
     }
     if (ids < MIN_IDS || 2 * repeats < rows || !labelsDifferAtMost(TIGHT)) {
-      return Verdict.NONE;
+      return Certainty.NONE;
     }
-    return coded ? Verdict.IDS : Verdict.PERHAPS;
+    return coded ? Certainty.IDS : Certainty.PERHAPS;
   }
 
   /** Compares how much labels differ within an id with how much those of any two rows do. */

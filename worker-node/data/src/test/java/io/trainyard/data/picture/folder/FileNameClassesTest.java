@@ -2,6 +2,7 @@ package io.trainyard.data.picture.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.data.archive.ArchivePath;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;

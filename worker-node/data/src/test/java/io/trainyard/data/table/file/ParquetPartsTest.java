@@ -3,7 +3,7 @@ package io.trainyard.data.table.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.data.picture.folder.TableArchive;
+import io.trainyard.data.series.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -5,7 +5,7 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Numbers;
-import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
+import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
 import java.util.List;
 import java.util.stream.IntStream;
 

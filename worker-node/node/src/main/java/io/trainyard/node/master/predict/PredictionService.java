@@ -16,7 +16,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
-import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
+import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Predictor;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public final class PredictionService implements Predictor {
 
   private final Supplier<RunRegistry> registry;
   private final StoredNetworks networks;
-  private final ItemEncoders encoders;
+  private final ItemPreparers preparers;
   private final Function<String, DatasetManifest> manifests;
   private final TestData testData;
   private final LongSupplier nanoTime;
@@ -58,7 +58,7 @@ public final class PredictionService implements Predictor {
       LongSupplier nanoTime) {
     this.registry = registry;
     this.networks = new StoredNetworks(loader, encoder, mathsThread);
-    this.encoders = new ItemEncoders(manifests);
+    this.preparers = new ItemPreparers(manifests);
     this.manifests = manifests;
     this.testData = testData;
     this.nanoTime = nanoTime;
@@ -68,7 +68,7 @@ public final class PredictionService implements Predictor {
   private PredictionService(PredictionService lenient) {
     this.registry = lenient.registry;
     this.networks = lenient.networks;
-    this.encoders = lenient.encoders;
+    this.preparers = lenient.preparers;
     this.manifests = lenient.manifests;
     this.testData = lenient.testData;
     this.nanoTime = lenient.nanoTime;
@@ -84,9 +84,9 @@ public final class PredictionService implements Predictor {
   public Prediction predict(String model, Item item) {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
-    ItemEncoder encoder = encoders.of(open.provenance());
-    encoder.checkKind(item.getClass());
-    EncodedItem encoded = strict ? encoder.encode(item).strictly() : encoder.encode(item);
+    ItemPreparer preparer = preparers.of(open.provenance());
+    preparer.checkKind(item.getClass());
+    EncodedItem encoded = strict ? preparer.encode(item).strictly() : preparer.encode(item);
     StoredNetworks.Answer answer = networks.predict(open, List.of(encoded.content())).get(0);
     ItemPrediction prediction = Answers.of(open, "1", encoded, answer, answer.numbers().length);
     if (prediction.error() != null) {
@@ -103,9 +103,9 @@ public final class PredictionService implements Predictor {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
-    ItemEncoder encoder = encoders.of(trained);
-    encoder.checkKind(item.getClass());
-    float[] numbers = networks.networkInputs(open, List.of(encoder.encode(item).content())).get(0);
+    ItemPreparer preparer = preparers.of(trained);
+    preparer.checkKind(item.getClass());
+    float[] numbers = networks.networkInputs(open, List.of(preparer.encode(item).content())).get(0);
     List<Split> learned =
         trained.networkCount() > 1
             ? List.of(Split.TRAINING, Split.VALIDATION)
@@ -122,7 +122,7 @@ public final class PredictionService implements Predictor {
         open.file().run().id(),
         open.provenance().labels(),
         open.provenance().itemShape(),
-        encoders.of(open.provenance()).preparation());
+        preparers.of(open.provenance()).preparation());
   }
 
   @Override
@@ -141,38 +141,47 @@ public final class PredictionService implements Predictor {
       throws IOException {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
-    ItemEncoder encoder = encoders.of(open.provenance());
+    ItemPreparer preparer = preparers.of(open.provenance());
     List<String> notes =
         items instanceof Items.Table table
-            ? predictTable(open, encoder, table, top, receiver)
-            : predictListed(open, encoder, (Items.Listed) items, top, receiver);
+            ? predictTable(open, preparer, table, top, receiver)
+            : predictListed(open, preparer, (Items.Listed) items, top, receiver);
     return open.toList(List.of(), notes, millisecondsSince(start));
   }
 
   private List<String> predictTable(
-      OpenModel open, ItemEncoder encoder, Items.Table table, int top, PredictionReceiver receiver)
+      OpenModel open,
+      ItemPreparer preparer,
+      Items.Table table,
+      int top,
+      PredictionReceiver receiver)
       throws IOException {
-    if (encoder.preparation() instanceof SeriesPreparation series) {
+    if (preparer.preparation() instanceof SeriesPreparation series) {
       return new SeriesPredictions(networks, open, series, strict).predict(table, top, receiver);
     }
-    encoder.checkKind(Item.Row.class);
-    TablePreparation preparation = (TablePreparation) Objects.requireNonNull(encoder.preparation());
+    preparer.checkKind(Item.Row.class);
+    TablePreparation preparation =
+        (TablePreparation) Objects.requireNonNull(preparer.preparation());
     return new TablePredictions(networks, open, preparation, strict).predict(table, top, receiver);
   }
 
   private List<String> predictListed(
-      OpenModel open, ItemEncoder encoder, Items.Listed items, int top, PredictionReceiver receiver)
+      OpenModel open,
+      ItemPreparer preparer,
+      Items.Listed items,
+      int top,
+      PredictionReceiver receiver)
       throws IOException {
-    encoder.checkKind(items.kind());
+    preparer.checkKind(items.kind());
     ItemReader reader = items.reader();
     receiver.begin(List.of("item"), open.classes());
     PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
     for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();
-      batch.add(item.name(), List.of(item.name()), () -> encoder.encode(item.content()));
+      batch.add(item.name(), List.of(item.name()), () -> preparer.encode(item.content()));
     }
     batch.flush();
-    List<String> notes = new ArrayList<>(encoder.notes());
+    List<String> notes = new ArrayList<>(preparer.notes());
     notes.addAll(batch.notes());
     return notes;
   }

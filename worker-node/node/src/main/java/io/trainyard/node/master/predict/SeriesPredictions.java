@@ -24,7 +24,7 @@ record SeriesPredictions(
         new DatasetFile(table.file().path(), table.file().name()),
         classes,
         table.scratch(),
-        found -> batch.add(found.name(), found.cells(), () -> SeriesItemEncoder.encode(found)));
+        found -> batch.add(found.name(), found.cells(), () -> SeriesItemPreparer.encode(found)));
     batch.flush();
     return Stream.of(recordings.notes(), batch.notes(), agreement.notes())
         .flatMap(List::stream)

@@ -2,9 +2,9 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.data.table.TableRows;
-import io.trainyard.node.master.predict.ItemEncoder.EncodedItem;
+import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
@@ -19,7 +19,7 @@ record TablePredictions(
   List<String> predict(Items.Table table, int top, PredictionReceiver receiver) throws IOException {
     DatasetFile file = new DatasetFile(table.file().path(), table.file().name());
     try (TableRows rows = TableRows.open(file, table.scratch(), preparation)) {
-      PredictionRowEncoder encoder = rows.encoder(preparation);
+      PredictionRowPreparer preparer = rows.preparer(preparation);
       ClassAgreement agreement =
           new ClassAgreement(preparation, model.provenance().labels(), rows.columns(), receiver);
       PredictionBatch batch = new PredictionBatch(networks, model, top, strict, agreement);
@@ -32,10 +32,10 @@ record TablePredictions(
         batch.add(
             Long.toString(number),
             List.copyOf(cells.values()),
-            () -> EncodedItem.ofRow(encoder, cells));
+            () -> EncodedItem.ofRow(preparer, cells));
       }
       batch.flush();
-      List<String> notes = new ArrayList<>(encoder.notes());
+      List<String> notes = new ArrayList<>(preparer.notes());
       notes.addAll(batch.notes());
       notes.addAll(agreement.notes());
       return notes;

@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PictureLayoutTest {
+class FolderLayoutTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -71,7 +71,7 @@ class PictureLayoutTest {
 
   private static String places(List<String> knownClasses, String paths) {
     List<ArchivePath> pictures = Stream.of(paths.split(" ")).map(ArchivePath::parse).toList();
-    PictureLayout layout = new PictureLayout(knownClasses);
+    FolderLayout layout = new FolderLayout(knownClasses);
     pictures.forEach(layout::add);
     layout.interpret();
     return pictures.stream()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SeriesItemEncoderTest {
+class SeriesItemPreparerTest {
   private static final SeriesPreparation TWO_CHANNELS =
       new SeriesPreparation(
           List.of(new Feature("x", 0, 1), new Feature("y", 0, 1)),
@@ -26,7 +26,7 @@ class SeriesItemEncoderTest {
 
   private static float[] encode(String item) throws IOException {
     byte[] json = ("{\"item\":" + item + "}").getBytes(UTF_8);
-    return new SeriesItemEncoder(TWO_CHANNELS)
+    return new SeriesItemPreparer(TWO_CHANNELS)
         .encode(JsonItem.of(Json.readStrict(json, ItemRequest.class), json))
         .content()
         .numbers();

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. */
-final class PictureItemEncoder implements ItemEncoder {
+final class PictureItemPreparer implements ItemPreparer {
   private static final int WHITE = 255;
 
   /** A decoded picture can take 100 MB, so only one is decoded at a time. */
@@ -29,7 +29,7 @@ final class PictureItemEncoder implements ItemEncoder {
   private final PicturePreparation preparation;
   private final UnaryOperator<byte[]> heifConversion;
 
-  PictureItemEncoder(
+  PictureItemPreparer(
       ItemShape shape, PicturePreparation preparation, UnaryOperator<byte[]> heifConversion) {
     this.heifConversion = heifConversion;
     this.shape = shape;

@@ -1,8 +1,12 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.series.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.Unpacker;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("NullAway.Init")
-class PredictionRowEncoderTest {
+class PredictionRowPreparerTest {
   private static final String TABLE =
       "day,size,colour,wild,kind\n"
           + IntStream.range(0, 60)
@@ -53,15 +53,15 @@ class PredictionRowEncoderTest {
     return (TablePreparation) table.preparation();
   }
 
-  /** Each training row, asked through the encoder, must give the network the stored numbers. */
+  /** Each training row, asked through the preparer, must give the network the stored numbers. */
   static void assertSameNumbers(ParsedDataset table, DatasetFile file, Path folder)
       throws IOException {
     try (TableRows rows = TableRows.open(file, folder, preparation(table))) {
-      PredictionRowEncoder encoder = rows.encoder(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table));
       long item = 0;
       for (Optional<Map<String, String>> row = rows.next(); row.isPresent(); row = rows.next()) {
         if (item < table.training().items()) {
-          assertThat(encoder.encode(row.get()).numbers())
+          assertThat(preparer.encode(row.get()).numbers())
               .as("row %d: %s", item, row.get())
               .containsExactly(TableFixture.item(table, item));
           item++;
@@ -96,41 +96,41 @@ class PredictionRowEncoderTest {
   @Test
   void acceptsCellsInAnyOrderCaseAndType() throws IOException {
     try (ParsedDataset table = tables.read(TABLE)) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
       float[] expected = TableFixture.item(table, 4);
 
       assertThat(
-              encoder
+              preparer
                   .encode(Map.of("day", "5.3.2026", "size", "6.0", "colour", "blue", "wild", "yes"))
                   .numbers())
           .containsExactly(expected);
       assertThat(
-              encoder
+              preparer
                   .encode(
                       Map.of(
                           "SIZE", 6, "wild", true, "day", "2026-03-05", "Colour ", "BLUE", "x", 1))
                   .numbers())
           .containsExactly(expected);
       assertThat(
-              encoder
+              preparer
                   .encode(Map.of("size", 6, "wild", true, "day", 20260305, "colour", "blue"))
                   .numbers())
           .containsExactly(expected);
-      assertThat(encoder.notes()).isEmpty();
+      assertThat(preparer.notes()).isEmpty();
     }
   }
 
   @Test
   void fillsAndNamesWhatIsMissingOrUnknown() throws IOException {
     try (ParsedDataset table = tables.read(TABLE)) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
       Map<String, Object> row = new HashMap<>(Map.of("day", "5.3.2026", "colour", "violet"));
       row.put("wild", null);
-      float[] item = encoder.encode(row).numbers();
-      encoder.encode(Map.of("day", "5.3.2026", "size", "big", "wild", "", "colour", "violet"));
+      float[] item = preparer.encode(row).numbers();
+      preparer.encode(Map.of("day", "5.3.2026", "size", "big", "wild", "", "colour", "violet"));
 
       assertThat(List.of(item[2], item[3], item[4])).containsOnly(0f);
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly(
               "There is no column size; 4.5 is used instead.",
               "Column colour has 2 cells with words that the training data did not have, such as"
@@ -142,13 +142,13 @@ class PredictionRowEncoderTest {
   @Test
   void countsTheCellsOfAColumnThatAreNoValues() throws IOException {
     try (ParsedDataset table = tables.read(TABLE)) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
       for (int i = 0; i < 120; i++) {
-        encoder.encode(Map.of("day", "soon " + i, "size", "x" + i, "colour", "red", "wild", "so"));
+        preparer.encode(Map.of("day", "soon " + i, "size", "x" + i, "colour", "red", "wild", "so"));
       }
-      encoder.encode(Map.of("day", "5.3.2026", "size", 1, "colour", "v", "wild", "no"));
+      preparer.encode(Map.of("day", "5.3.2026", "size", 1, "colour", "v", "wild", "no"));
 
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly(
               "Column day has 120 cells that are no dates, such as \"soon 0\"; 2026-03-13 is"
                   + " used instead.",
@@ -167,10 +167,10 @@ class PredictionRowEncoderTest {
             .mapToObj(i -> (i * i % 7 + 0.5 + ",").repeat(40) + (i % 2 == 0 ? "a\n" : "b\n"))
             .collect(Collectors.joining());
     try (ParsedDataset table = tables.read(names + ",kind\n" + rows)) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
-      encoder.encode(Map.of("x0", 1));
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
+      preparer.encode(Map.of("x0", 1));
 
-      assertThat(encoder.notes())
+      assertThat(preparer.notes())
           .containsExactly(
               "There are no columns x1, x2, x3, x4, x5, x6, x7, x8, x9, x10 and 29 more; typical"
                   + " values are used instead.");
@@ -188,12 +188,12 @@ class PredictionRowEncoderTest {
     Collections.swap(lines, 3, 20);
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows = TableRows.open(tables.file("new.csv", String.join("\n", lines)), folder)) {
-      PredictionRowEncoder encoder = rows.encoder(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table));
 
-      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+      assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));
       rows.next();
-      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+      assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 19));
     }
   }
@@ -202,14 +202,14 @@ class PredictionRowEncoderTest {
   void notesSharesInAColumnOfPercentages() throws IOException {
     String percentages = "share,kind\n10%,a\n55%,b\n12%,a\n61%,b\n9%,a\n70%,b\n";
     try (ParsedDataset table = tables.read(percentages)) {
-      PredictionRowEncoder encoder = new PredictionRowEncoder(preparation(table));
-      encoder.encode(Map.of("share", "0.5%"));
-      encoder.encode(Map.of("share", 12));
-      assertThat(encoder.notes()).isEmpty();
+      PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
+      preparer.encode(Map.of("share", "0.5%"));
+      preparer.encode(Map.of("share", 12));
+      assertThat(preparer.notes()).isEmpty();
 
-      encoder.encode(Map.of("share", "0.1"));
-      encoder.encode(Map.of("share", 0.1));
-      assertThat(encoder.notes())
+      preparer.encode(Map.of("share", "0.1"));
+      preparer.encode(Map.of("share", 0.1));
+      assertThat(preparer.notes())
           .containsExactly(
               "Column share was learned in percent, so 0.1 without a percent sign means 0.1 %,"
                   + " not 10 % (2 rows).");
@@ -221,12 +221,12 @@ class PredictionRowEncoderTest {
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows =
             TableRows.open(tables.file("new.csv", "size,colour,day\n1.5,,\n,,\n,red,"), folder)) {
-      PredictionRowEncoder encoder = rows.encoder(preparation(table));
-      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+      PredictionRowPreparer preparer = rows.preparer(preparation(table));
+      assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .hasSize(table.features().size());
       assertThat(rows.next().orElseThrow()).containsEntry("colour", "red");
       assertThat(rows.next()).isEmpty();
-      assertThat(encoder.notes()).containsExactly("There is no column wild; 0 is used instead.");
+      assertThat(preparer.notes()).containsExactly("There is no column wild; 0 is used instead.");
     }
     assertThatThrownBy(
             () -> TableRows.open(tables.file("new.csv", "size,day\n1,2\n1,2,3\n1,2\n"), folder))
@@ -246,11 +246,11 @@ class PredictionRowEncoderTest {
             .collect(Collectors.joining("\n"));
     try (ParsedDataset table = tables.read(TABLE);
         TableRows rows = TableRows.open(tables.file("new.csv", withoutClass), folder)) {
-      PredictionRowEncoder encoder = rows.encoder(preparation(table));
+      PredictionRowPreparer preparer = rows.preparer(preparation(table));
 
-      assertThat(encoder.encode(rows.next().orElseThrow()).numbers())
+      assertThat(preparer.encode(rows.next().orElseThrow()).numbers())
           .containsExactly(TableFixture.item(table, 0));
-      assertThat(encoder.notes()).isEmpty();
+      assertThat(preparer.notes()).isEmpty();
     }
   }
 }

@@ -16,15 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
-class PictureItemEncoderTest {
+class PictureItemPreparerTest {
   @Test
   void otherPicturesAreDecodedWhileAHeicIsConverted() throws Exception {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_RGB), "png", png);
     CompletableFuture<Boolean> started = new CompletableFuture<>();
     CompletableFuture<byte[]> converted = new CompletableFuture<>();
-    PictureItemEncoder encoder =
-        new PictureItemEncoder(
+    PictureItemPreparer preparer =
+        new PictureItemPreparer(
             new ItemShape(List.of(8, 8)),
             new PicturePreparation(PicturePreparation.Fit.STRETCH, null),
             file -> {
@@ -32,10 +32,10 @@ class PictureItemEncoderTest {
               return converted.join();
             });
 
-    CompletableFuture<?> heic = encode(encoder, "....ftypheic".getBytes(StandardCharsets.UTF_8));
+    CompletableFuture<?> heic = encode(preparer, "....ftypheic".getBytes(StandardCharsets.UTF_8));
     try {
       started.get(30, SECONDS);
-      assertThat(encode(encoder, png.toByteArray()).get(30, SECONDS)).isNotNull();
+      assertThat(encode(preparer, png.toByteArray()).get(30, SECONDS)).isNotNull();
     } finally {
       converted.complete(png.toByteArray());
     }
@@ -43,9 +43,9 @@ class PictureItemEncoderTest {
     assertThat(heic.get(30, SECONDS)).isNotNull();
   }
 
-  private static CompletableFuture<?> encode(PictureItemEncoder encoder, byte[] file) {
+  private static CompletableFuture<?> encode(PictureItemPreparer preparer, byte[] file) {
     Item picture = new Item.Picture(file, Invert.AUTO, Fit.AUTO);
     return CompletableFuture.supplyAsync(
-        () -> encoder.encode(picture), work -> new Thread(work).start());
+        () -> preparer.encode(picture), work -> new Thread(work).start());
   }
 }

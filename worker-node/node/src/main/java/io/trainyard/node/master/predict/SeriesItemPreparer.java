@@ -11,13 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts recordings that are sent as lists of values, for one request. */
-final class SeriesItemEncoder implements ItemEncoder {
+final class SeriesItemPreparer implements ItemPreparer {
   private static final int SHOWN_CHANNELS = 10;
 
   private final SeriesPreparation preparation;
   private final NewRecordings recordings;
 
-  SeriesItemEncoder(SeriesPreparation preparation) {
+  SeriesItemPreparer(SeriesPreparation preparation) {
     this.preparation = preparation;
     this.recordings = new NewRecordings(preparation);
   }

@@ -1,5 +1,6 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.series.folder;
 
+import io.trainyard.data.archive.ArchivePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

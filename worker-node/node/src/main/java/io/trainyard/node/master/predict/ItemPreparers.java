@@ -13,7 +13,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import java.util.function.Function;
 
 /** Finds out how the items of a model are converted. Blocking; thread-safe. */
-final class ItemEncoders {
+final class ItemPreparers {
   /** Limits memory: an LSTM stores its state after each row. */
   private static final int MAX_ITEM_SIZE = 1_000_000;
 
@@ -24,12 +24,12 @@ final class ItemEncoders {
    *
    * @param manifests finds a manifest by its id, or throws DATASET_NOT_FOUND
    */
-  ItemEncoders(Function<String, DatasetManifest> manifests) {
+  ItemPreparers(Function<String, DatasetManifest> manifests) {
     this.preparations = new ModelPreparations(manifests);
   }
 
-  /** A new encoder for the items of one request. */
-  ItemEncoder of(ModelProvenance provenance) {
+  /** A new preparer for the items of one request. */
+  ItemPreparer of(ModelProvenance provenance) {
     ItemShape shape = new ItemShape(provenance.itemShape());
     if (shape.size() > MAX_ITEM_SIZE) {
       throw new TrainyardException(
@@ -38,11 +38,11 @@ final class ItemEncoders {
     }
     Preparation preparation = preparations.of(provenance);
     if (preparation instanceof SeriesPreparation series) {
-      return new SeriesItemEncoder(series);
+      return new SeriesItemPreparer(series);
     }
     return preparation instanceof TablePreparation table
-        ? new TableItemEncoder(table)
-        : new PictureItemEncoder(
+        ? new TableItemPreparer(table)
+        : new PictureItemPreparer(
             shape, (PicturePreparation) preparation, PredictionItem::convertHeif);
   }
 }

@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
@@ -13,15 +13,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
 /** Unpacks the entries of an archive, and of those in it, up to one limit. Not thread-safe. */
-final class Unpacker {
+public final class Unpacker {
   private final String archive;
   private long room = TableLimits.MAX_UNPACKED_BYTES;
 
-  Unpacker(String archive) {
+  public Unpacker(String archive) {
     this.archive = archive;
   }
 
-  void unpack(UntrustedZipFile zip, ZipEntry entry, Path copy) throws IOException {
+  public void unpack(UntrustedZipFile zip, ZipEntry entry, Path copy) throws IOException {
     try (InputStream in = zip.open(entry);
         OutputStream out = Files.newOutputStream(copy)) {
       byte[] buffer = new byte[1 << 14];

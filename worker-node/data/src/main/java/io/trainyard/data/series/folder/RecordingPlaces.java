@@ -1,5 +1,8 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.series.folder;
 
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.staging.ClassNumbering;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +13,7 @@ import java.util.stream.Stream;
  * for the classes, their names tell them, as walk_3 or Walk-2026-01-31_09-30-00.zip.
  */
 final class RecordingPlaces {
-  private final PictureLayout layout;
+  private final FolderLayout layout;
   private final List<String> known;
   private final boolean severalStems;
   private final boolean classFolders;
@@ -20,7 +23,7 @@ final class RecordingPlaces {
    */
   RecordingPlaces(List<ArchivePath> recordings, List<String> known) {
     this.known = known;
-    this.layout = new PictureLayout(known);
+    this.layout = new FolderLayout(known);
     recordings.forEach(layout::add);
     layout.interpret();
     // A few folders of recordings can have further ones in them.

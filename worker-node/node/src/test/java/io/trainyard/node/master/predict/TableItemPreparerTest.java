@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class TableItemEncoderTest {
-  private final TableItemEncoder encoder =
-      new TableItemEncoder(
+class TableItemPreparerTest {
+  private final TableItemPreparer preparer =
+      new TableItemPreparer(
           new TablePreparation(
               List.of(),
               List.of("review", "stars"),
@@ -31,7 +31,7 @@ class TableItemEncoderTest {
 
   @Test
   void aRowAListAndAFileGiveTheSameItem() {
-    ItemContent row = encoder.encode(new Item.Row(Map.of("review", "Zu spät"))).content();
+    ItemContent row = preparer.encode(new Item.Row(Map.of("review", "Zu spät"))).content();
 
     assertThat(row.texts()).containsExactly("Zu spät");
     assertThat(row.numbers()).containsExactly((float) StrictMath.log(9.0 / 41));
@@ -39,16 +39,16 @@ class TableItemEncoderTest {
         List.of(
             new Item.Values(List.of("Zu spät")),
             file("Zu spät\r\n".getBytes(StandardCharsets.UTF_16)))) {
-      encoder.checkKind(same.getClass());
-      assertThat(encoder.encode(same).content()).usingRecursiveComparison().isEqualTo(row);
+      preparer.checkKind(same.getClass());
+      assertThat(preparer.encode(same).content()).usingRecursiveComparison().isEqualTo(row);
     }
   }
 
   @Test
   void refusesAPictureAndARowWithoutTheText() {
-    assertThatThrownBy(() -> encoder.encode(file(new byte[] {(byte) 0x89, 'P', 'N', 'G'})))
+    assertThatThrownBy(() -> preparer.encode(file(new byte[] {(byte) 0x89, 'P', 'N', 'G'})))
         .hasMessage("This model was trained on texts, and the file is no text file.");
-    assertThatThrownBy(() -> encoder.encode(new Item.Row(Map.of("stars", 5))))
+    assertThatThrownBy(() -> preparer.encode(new Item.Row(Map.of("stars", 5))))
         .hasMessageEndingWith("learned from: review.");
   }
 }

@@ -1,7 +1,7 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 /** Counts files that are left out for one reason, and names the first of them. */
-final class LeftOutFiles {
+public final class LeftOutFiles {
   private final String one;
   private final String several;
   private long count;
@@ -10,28 +10,28 @@ final class LeftOutFiles {
   /**
    * @param one what a single file is, such as "file is no picture and was"
    */
-  LeftOutFiles(String one, String several) {
+  public LeftOutFiles(String one, String several) {
     this.one = one;
     this.several = several;
   }
 
-  void add(ArchivePath path) {
+  public void add(ArchivePath path) {
     if (count++ == 0) {
       first = path.toString();
     }
   }
 
-  long count() {
+  public long count() {
     return count;
   }
 
   /** The path of the first file; empty if there is none. */
-  String first() {
+  public String first() {
     return first;
   }
 
   /** A sentence about the files. */
-  String words() {
+  public String words() {
     return count == 1
         ? "1 %s left out: %s.".formatted(one, first)
         : "%d %s left out, such as %s.".formatted(count, several, first);

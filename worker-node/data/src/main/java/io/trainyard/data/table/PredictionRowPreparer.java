@@ -24,27 +24,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
-public final class PredictionRowEncoder {
+public final class PredictionRowPreparer {
 
   /** A number that is more deviations than this from its column's mean counts as missing. */
-  public static final double FARTHEST = ItemEncoder.FARTHEST;
+  public static final double FARTHEST = RowPreparer.FARTHEST;
 
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final List<String> names;
   private final List<CellParser> parsers;
-  private final ItemEncoder encoder;
+  private final RowPreparer preparer;
   private final List<String> meanings;
   private final PredictionRowNotes notes = new PredictionRowNotes();
   private PredictionRowNotes lastRow = new PredictionRowNotes();
 
   /** Encodes rows whose cells are written like those of the training data. */
-  public PredictionRowEncoder(TablePreparation preparation) {
+  public PredictionRowPreparer(TablePreparation preparation) {
     this(
         preparation,
         preparation.learnedColumns(),
         preparation.inputs().stream()
-            .map(PredictionRowEncoder::syntax)
+            .map(PredictionRowPreparer::syntax)
             .toArray(NumericColumnFormat[]::new),
         List.of());
   }
@@ -56,7 +56,7 @@ public final class PredictionRowEncoder {
    * @param syntaxes how each input is written in the file; null for words
    * @param meanings what cells with two meanings were taken for, one sentence each
    */
-  PredictionRowEncoder(
+  PredictionRowPreparer(
       TablePreparation preparation,
       List<String> names,
       @Nullable NumericColumnFormat[] syntaxes,
@@ -65,7 +65,7 @@ public final class PredictionRowEncoder {
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.names = names;
-    this.encoder = new ItemEncoder(preparation);
+    this.preparer = new RowPreparer(preparation);
     this.parsers =
         IntStream.range(0, inputs.size())
             .mapToObj(i -> parser(inputs.get(i), syntaxes[i]))
@@ -106,7 +106,7 @@ public final class PredictionRowEncoder {
         IntStream.range(0, texts.size())
             .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i]))
             .toList();
-    return new ItemContent(encoder.encode(values, cutTexts), cutTexts);
+    return new ItemContent(preparer.encode(values, cutTexts), cutTexts);
   }
 
   /** The cell of each input and text. */

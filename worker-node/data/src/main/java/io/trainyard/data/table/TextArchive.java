@@ -1,9 +1,14 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.LeftOutFiles;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -19,9 +24,9 @@ public final class TextArchive implements AutoCloseable {
   private static final int TEXTS_PER_PICTURE = 10;
 
   private final UntrustedZipFile zip;
-  private final PictureLayout layout;
+  private final FolderLayout layout;
 
-  private TextArchive(UntrustedZipFile zip, PictureLayout layout) {
+  private TextArchive(UntrustedZipFile zip, FolderLayout layout) {
     this.zip = zip;
     this.layout = layout;
   }
@@ -35,7 +40,7 @@ public final class TextArchive implements AutoCloseable {
   /** Receives the files one after the other. */
   @FunctionalInterface
   public interface Visitor {
-    void visit(ArchivePath path, TargetSplit split, String className, Content content)
+    void visit(ArchivePath path, DestinationSplit split, String className, Content content)
         throws IOException;
   }
 
@@ -77,9 +82,9 @@ public final class TextArchive implements AutoCloseable {
     }
   }
 
-  private static PictureLayout layout(UntrustedZipFile zip, Collection<String> knownClasses)
+  private static FolderLayout layout(UntrustedZipFile zip, Collection<String> knownClasses)
       throws IOException {
-    PictureLayout layout = new PictureLayout(knownClasses);
+    FolderLayout layout = new FolderLayout(knownClasses);
     zip.forEach(
         (path, entry) -> {
           if (isText(path)) {

@@ -1,6 +1,6 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Recognises folders that are named after a split, such as train, seg_train or train2017. */
-final class SplitName {
+public final class SplitName {
   /** In this order: a folder such as train_val is for training. */
-  private static final Map<TargetSplit, Pattern> NAMES =
+  private static final Map<DestinationSplit, Pattern> NAMES =
       new TreeMap<>(
           Map.of(
-              TargetSplit.TRAINING, word("train(ing|set)?"),
-              TargetSplit.VALIDATION, word("val(id|idation|set)?"),
-              TargetSplit.TEST, word("test(ing|set)?")));
+              DestinationSplit.TRAINING, word("train(ing|set)?"),
+              DestinationSplit.VALIDATION, word("val(id|idation|set)?"),
+              DestinationSplit.TEST, word("test(ing|set)?")));
 
   private SplitName() {}
 
@@ -23,7 +23,7 @@ final class SplitName {
     return Pattern.compile("(.*[^a-z])?" + word + "([^a-z].*)?", Pattern.DOTALL);
   }
 
-  static Optional<TargetSplit> of(String folder) {
+  public static Optional<DestinationSplit> of(String folder) {
     String name = folder.toLowerCase(Locale.ROOT);
     return NAMES.entrySet().stream()
         .filter(entry -> entry.getValue().matcher(name).matches())

@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.picture.file.ForeignFormat;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -24,7 +23,7 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** An untrusted zip archive, opened only if its directory fits into memory. Not thread-safe. */
-final class UntrustedZipFile implements AutoCloseable {
+public final class UntrustedZipFile implements AutoCloseable {
   static final int MAX_ENTRIES = 500_000;
   private static final long MAX_DIRECTORY_BYTES = 32L << 20;
   private static final int START_BYTES = 1000;
@@ -39,7 +38,7 @@ final class UntrustedZipFile implements AutoCloseable {
     this.zip = zip;
   }
 
-  static UntrustedZipFile open(DatasetFile file) throws IOException {
+  public static UntrustedZipFile open(DatasetFile file) throws IOException {
     checkDirectory(file);
     UntrustedZipFile archive = openZip(file);
     if (archive.zip.size() > MAX_ENTRIES) {
@@ -83,12 +82,12 @@ final class UntrustedZipFile implements AutoCloseable {
   }
 
   /** Receives the files of the archive one after the other. */
-  interface Visitor {
+  public interface Visitor {
     void visit(ArchivePath path, ZipEntry entry) throws IOException;
   }
 
   /** Visits all files except those that systems add. */
-  void forEach(Visitor visitor) throws IOException {
+  public void forEach(Visitor visitor) throws IOException {
     for (Iterator<? extends ZipEntry> all = zip.entries().asIterator(); all.hasNext(); ) {
       ZipEntry entry = all.next();
       ArchivePath path = ArchivePath.parse(entry.getName());
@@ -99,18 +98,18 @@ final class UntrustedZipFile implements AutoCloseable {
   }
 
   /** Returns the unpacked bytes of a file. */
-  InputStream open(ZipEntry entry) throws IOException {
+  public InputStream open(ZipEntry entry) throws IOException {
     return zip.getInputStream(entry);
   }
 
   /** Says so if the code page of the names is a guess. */
-  Optional<String> note() {
+  public Optional<String> note() {
     return names.equals(UTF_8)
         ? Optional.empty()
         : Optional.of(ImportNote.NAMES_ENCODING.sentence(file.name(), names.name()));
   }
 
-  DatasetFile file() {
+  public DatasetFile file() {
     return file;
   }
 

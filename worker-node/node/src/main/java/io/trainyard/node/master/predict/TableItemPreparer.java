@@ -6,7 +6,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
 import io.trainyard.node.service.Predictor.Item;
@@ -20,15 +20,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, or the values of their cells, for one request. */
-final class TableItemEncoder implements ItemEncoder {
+final class TableItemPreparer implements ItemPreparer {
   private static final int MAX_SHOWN_COLUMNS = 10;
 
   private final TablePreparation preparation;
-  private final PredictionRowEncoder rows;
+  private final PredictionRowPreparer rows;
 
-  TableItemEncoder(TablePreparation preparation) {
+  TableItemPreparer(TablePreparation preparation) {
     this.preparation = preparation;
-    this.rows = new PredictionRowEncoder(preparation);
+    this.rows = new PredictionRowPreparer(preparation);
   }
 
   @Override

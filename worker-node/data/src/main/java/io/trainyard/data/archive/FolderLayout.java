@@ -1,11 +1,11 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ import java.util.Set;
  * classes, or splits with the classes below them; what lies deeper belongs to the class above. A
  * folder that is called train or test is a class if its neighbours are. Not thread-safe.
  */
-final class PictureLayout {
+public final class FolderLayout {
   private static final int MAX_FOLDERS = 100_000;
 
   private final FolderNode root = new FolderNode("");
@@ -32,19 +32,19 @@ final class PictureLayout {
   /**
    * @param knownClasses the classes of the training pictures, if these are the test pictures
    */
-  PictureLayout(Collection<String> knownClasses) {
+  public FolderLayout(Collection<String> knownClasses) {
     this(knownClasses, 1);
   }
 
   /**
    * @param classLevel 1 for the outermost folders that can be classes, 2 for those in them
    */
-  PictureLayout(Collection<String> knownClasses, int classLevel) {
+  public FolderLayout(Collection<String> knownClasses, int classLevel) {
     this.classLevel = classLevel;
     this.knownClasses = new HashSet<>(knownClasses);
   }
 
-  void add(ArchivePath picture) {
+  public void add(ArchivePath picture) {
     FolderNode folder = root;
     for (String name : picture.folders()) {
       if (folder.find(name) == null && ++folders > MAX_FOLDERS) {
@@ -56,11 +56,11 @@ final class PictureLayout {
   }
 
   /** Called once, after all pictures were added. */
-  void interpret() {
+  public void interpret() {
     FolderNode top = unwrap(root);
-    Map<FolderNode, TargetSplit> splits = splits(top);
+    Map<FolderNode, DestinationSplit> splits = splits(top);
     splits.forEach(FolderNode::setSplit);
-    if (!splits.containsValue(TargetSplit.TRAINING)) {
+    if (!splits.containsValue(DestinationSplit.TRAINING)) {
       markClasses(top.folders().stream().filter(folder -> !splits.containsKey(folder)).toList());
     }
     // The classes of the training pictures tell whether a single folder for testing is a class.
@@ -83,8 +83,8 @@ final class PictureLayout {
   }
 
   /** Returns those folders that stand for splits. */
-  private Map<FolderNode, TargetSplit> splits(FolderNode top) {
-    Map<FolderNode, TargetSplit> named = new LinkedHashMap<>();
+  private Map<FolderNode, DestinationSplit> splits(FolderNode top) {
+    Map<FolderNode, DestinationSplit> named = new LinkedHashMap<>();
     for (FolderNode folder : top.folders()) {
       SplitName.of(folder.name()).ifPresent(split -> named.put(folder, split));
     }
@@ -93,7 +93,7 @@ final class PictureLayout {
       return named;
     }
     // The training pictures may lie beside a folder of test pictures: cat, dog, test/cat, test/dog.
-    named.values().removeIf(TargetSplit.TRAINING::equals);
+    named.values().removeIf(DestinationSplit.TRAINING::equals);
     named.keySet().removeIf(folder -> !hasClassesOf(top, folder));
     return named;
   }
@@ -128,8 +128,8 @@ final class PictureLayout {
     classes.forEach(FolderNode::setClass);
     classes.forEach(folder -> knownClasses.add(folder.name()));
     hasClasses |= !classes.isEmpty();
-    if (!classes.isEmpty() && classes.stream().allMatch(PictureLayout::hasSplits)) {
-      classes.forEach(PictureLayout::markSplits);
+    if (!classes.isEmpty() && classes.stream().allMatch(FolderLayout::hasSplits)) {
+      classes.forEach(FolderLayout::markSplits);
     } else {
       classes.forEach(folder -> markDeeperClasses(folder, 1));
     }
@@ -145,7 +145,7 @@ final class PictureLayout {
   }
 
   /** Says that a class has several folders, which the user may have meant as the classes. */
-  Optional<String> note() {
+  public Optional<String> note() {
     return deeperFolder.map(
         path -> ImportNote.DEEPER_FOLDERS.sentence(Words.printable(path), classLevel + 1));
   }
@@ -161,12 +161,12 @@ final class PictureLayout {
   }
 
   /** Whether folders tell the classes of at least some pictures. */
-  boolean hasClasses() {
+  public boolean hasClasses() {
     return hasClasses;
   }
 
-  SplitAndClass find(ArchivePath picture) {
-    TargetSplit split = TargetSplit.TRAINING;
+  public SplitAndClass find(ArchivePath picture) {
+    DestinationSplit split = DestinationSplit.TRAINING;
     Optional<String> className = Optional.empty();
     FolderNode folder = root;
     for (String name : picture.folders()) {

@@ -12,7 +12,7 @@ import java.util.List;
  * Turns the values of a row into the numbers that the network receives. Imports and predictions
  * share it, so that the same row gives the same numbers. Thread-safe.
  */
-final class ItemEncoder {
+final class RowPreparer {
   /** In deviations from the mean. The sums of a network could overflow for larger numbers. */
   static final double FARTHEST = 1e12;
 
@@ -21,10 +21,10 @@ final class ItemEncoder {
   private final double[] fills;
   private final int size;
 
-  ItemEncoder(TablePreparation preparation) {
+  RowPreparer(TablePreparation preparation) {
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
-    this.fills = inputs.stream().mapToDouble(ItemEncoder::fill).toArray();
+    this.fills = inputs.stream().mapToDouble(RowPreparer::fill).toArray();
     this.size = preparation.itemSize();
   }
 

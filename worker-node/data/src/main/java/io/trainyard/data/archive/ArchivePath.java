@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.SystemFiles;
@@ -35,7 +35,7 @@ public record ArchivePath(List<String> folders, String file) {
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the path leads out of
    *     the archive
    */
-  static ArchivePath parse(String entry) {
+  public static ArchivePath parse(String entry) {
     // Windows PowerShell separates folders by backslashes.
     String path = Normalizer.normalize(entry.replace('\\', '/'), Normalizer.Form.NFC);
     checkInside(path);
@@ -71,7 +71,7 @@ public record ArchivePath(List<String> folders, String file) {
   }
 
   /** Whether the name is that of a picture, or has no ending. */
-  boolean isPicture() {
+  public boolean isPicture() {
     return !hasEnding() || PICTURES.contains(ending());
   }
 
@@ -79,20 +79,20 @@ public record ArchivePath(List<String> folders, String file) {
     return !ending().isEmpty();
   }
 
-  boolean isTable() {
+  public boolean isTable() {
     return TABLES.contains(ending());
   }
 
   /** The name without the ending of a picture. */
-  String stem() {
+  public String stem() {
     return withoutEnding(file);
   }
 
-  static String withoutEnding(String name) {
+  public static String withoutEnding(String name) {
     return PICTURES.contains(ending(name)) ? name.substring(0, name.lastIndexOf('.')) : name;
   }
 
-  String ending() {
+  public String ending() {
     return ending(file);
   }
 

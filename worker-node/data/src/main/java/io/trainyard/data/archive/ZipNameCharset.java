@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

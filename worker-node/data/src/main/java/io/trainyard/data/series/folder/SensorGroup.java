@@ -1,8 +1,9 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.series.folder;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.trainyard.data.archive.ArchivePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

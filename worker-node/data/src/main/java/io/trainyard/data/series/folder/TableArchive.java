@@ -1,10 +1,17 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.series.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.LeftOutFiles;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.archive.Unpacker;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.ItemStaging.TargetSplit;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.file.PartPath;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,7 +44,7 @@ public final class TableArchive implements Closeable {
   private static final int MIN_FILES = 4;
 
   private final UntrustedZipFile zip;
-  private final PictureLayout layout;
+  private final FolderLayout layout;
   private final List<Entry> tables = new ArrayList<>();
   private final LeftOutFiles others = new LeftOutFiles("file", "files");
   private boolean pictures;
@@ -62,7 +69,7 @@ public final class TableArchive implements Closeable {
 
   private TableArchive(UntrustedZipFile zip, Collection<String> knownClasses) {
     this.zip = zip;
-    this.layout = new PictureLayout(knownClasses);
+    this.layout = new FolderLayout(knownClasses);
   }
 
   /**
@@ -189,19 +196,19 @@ public final class TableArchive implements Closeable {
 
   private SplitAndClass placeOf(Entry table) {
     SplitAndClass place = layout.find(table.path());
-    if (place.className().isPresent() || place.split() != TargetSplit.TRAINING) {
+    if (place.className().isPresent() || place.split() != DestinationSplit.TRAINING) {
       return place;
     }
     // Names such as test_01.csv count the trials of an experiment.
     boolean named =
-        tables.size() <= TargetSplit.values().length
+        tables.size() <= DestinationSplit.values().length
             && tables.stream().anyMatch(one -> splitOf(one).equals(Optional.of(place.split())));
     return named
         ? new SplitAndClass(splitOf(table).orElse(place.split()), Optional.empty())
         : place;
   }
 
-  private static Optional<TargetSplit> splitOf(Entry table) {
+  private static Optional<DestinationSplit> splitOf(Entry table) {
     Matcher pair = PAIR.matcher(table.path().file());
     return SplitName.of(pair.matches() ? pair.group(2) : table.path().file());
   }

@@ -10,20 +10,20 @@ import java.util.stream.IntStream;
  *
  * @param to the step after the last one
  */
-record Stretch(int from, int to) {
+record Segment(int from, int to) {
   /** Divides a track at its pauses and, if asked for, where its label changes. */
-  static List<Stretch> of(Track track, boolean byLabel) {
-    List<Stretch> stretches = new ArrayList<>();
+  static List<Segment> of(Track track, boolean byLabel) {
+    List<Segment> segments = new ArrayList<>();
     int length = track.length();
     for (int from = 0, step = 1; step <= length; step++) {
       if (step == length
           || track.pausesBefore(step)
           || (byLabel && !track.labelAt(step).equals(track.labelAt(from)))) {
-        stretches.add(new Stretch(from, step));
+        segments.add(new Segment(from, step));
         from = step;
       }
     }
-    return stretches;
+    return segments;
   }
 
   int length() {
@@ -31,10 +31,10 @@ record Stretch(int from, int to) {
   }
 
   /** Divides it evenly into as many parts as have at least so many steps. */
-  List<Stretch> parts(long steps) {
+  List<Segment> parts(long steps) {
     long count = Math.max(1, length() / steps);
     return IntStream.range(0, (int) count)
-        .mapToObj(i -> new Stretch(at(i, count), at(i + 1, count)))
+        .mapToObj(i -> new Segment(at(i, count), at(i + 1, count)))
         .toList();
   }
 

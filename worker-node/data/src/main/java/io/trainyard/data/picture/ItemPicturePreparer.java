@@ -11,10 +11,10 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 
 /** Converts items back to pictures for display. */
-public final class ItemPictureEncoder {
+public final class ItemPicturePreparer {
   private static final int MAX_SIDE = 64;
 
-  private ItemPictureEncoder() {}
+  private ItemPicturePreparer() {}
 
   /**
    * Returns the item as a PNG, scaled down to at most 64 pixels per side.

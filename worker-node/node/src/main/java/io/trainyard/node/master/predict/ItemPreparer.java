@@ -5,7 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.data.table.PredictionRowEncoder;
+import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.node.service.Predictor.Item;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the items of one request to numbers and texts, as for the training of the model. Not
  * thread-safe.
  */
-interface ItemEncoder {
+interface ItemPreparer {
   /**
    * An item as the dataset of the model would store it.
    *
@@ -29,7 +29,7 @@ interface ItemEncoder {
     }
 
     static EncodedItem ofRow(
-        PredictionRowEncoder rows, Map<String, ? extends @Nullable Object> row) {
+        PredictionRowPreparer rows, Map<String, ? extends @Nullable Object> row) {
       ItemContent content = rows.encode(row);
       return new EncodedItem(content, null, rows.notesOfLastRow());
     }
