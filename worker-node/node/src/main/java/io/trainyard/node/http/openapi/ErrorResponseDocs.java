@@ -32,7 +32,7 @@ final class ErrorResponseDocs {
         EnumSet.of(
             ErrorCode.INVALID_REQUEST, ErrorCode.FORBIDDEN_ORIGIN, ErrorCode.MISDIRECTED_HOST);
     codes.addAll(doc.errors());
-    if (RouteBodies.request(route).isPresent() || OpenApiDocument.takesFiles(route)) {
+    if (RouteBodies.request(route).isPresent() || doc.request().takesForm()) {
       codes.add(ErrorCode.BODY_TOO_LARGE);
       codes.add(ErrorCode.UNSUPPORTED_MEDIA_TYPE);
     }

@@ -11,15 +11,12 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.error.Problem;
 import io.trainyard.node.http.ServedRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,16 +27,6 @@ import java.util.regex.Pattern;
 public final class OpenApiDocument {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{([^}]*)}");
-  private static final Set<Route> TAKES_IDEMPOTENCY_KEY =
-      EnumSet.of(
-          Route.SEND_TASK,
-          Route.RUN_RETRY,
-          Route.RUN_CONTINUE,
-          Route.RUN_CLONE,
-          Route.SEARCH_SUBMIT);
-  private static final Set<Route> BODY_OPTIONAL = EnumSet.of(Route.SEND_TASK, Route.RUN_CLONE);
-  private static final Set<Route> ANSWERS_CSV =
-      EnumSet.of(Route.RUNS, Route.RUN_METRICS, Route.MODEL_PREDICTIONS);
   private static final String JSON = "application/json";
   private static final String SECURITY = "token";
 
@@ -65,42 +52,19 @@ public final class OpenApiDocument {
   }
 
   private ObjectNode write() {
-    ObjectNode document = NODES.objectNode().put("openapi", "3.1.0");
-    String role = servedRoutes.role().label();
-    ObjectNode info = document.putObject("info");
-    info.put("title", "Trainyard " + role);
-    info.put("version", version);
-    info.putObject("license").put("name", "Apache License 2.0").put("identifier", "Apache-2.0");
-    info.put(
-        "description",
-        "Distributed training of deep-learning models that can be watched and steered while"
-            + " they train. Errors are RFC 9457 problems with a stable `code`. Add `?pretty` to any"
-            + " route that answers with JSON to get indented JSON. HEAD works on each route with"
-            + " GET.");
-    // Relative, so that it is right at any port and behind any proxy.
-    document.putArray("servers").addObject().put("url", "/").put("description", "This node");
-    ObjectNode paths = document.putObject("paths");
+    ObjectNode document = RouteDocs.read("document");
+    document
+        .withObjectProperty("info")
+        .put("title", "Trainyard " + servedRoutes.role().label())
+        .put("version", version);
     for (Route route : servedRoutes.routes()) {
-      ObjectNode path =
-          paths.has(route.path())
-              ? (ObjectNode) paths.get(route.path())
-              : paths.putObject(route.path());
-      path.set(route.method().toLowerCase(Locale.ROOT), operation(route));
+      document
+          .withObjectProperty("paths")
+          .withObjectProperty(route.path())
+          .set(route.method().toLowerCase(Locale.ROOT), operation(route));
     }
-    components(document);
+    document.withObjectProperty("components").putObject("schemas").setAll(schemas.components());
     return document;
-  }
-
-  private void components(ObjectNode document) {
-    ObjectNode components = document.putObject("components");
-    ObjectNode token = components.putObject("securitySchemes").putObject(SECURITY);
-    token.put("type", "http").put("scheme", "bearer");
-    token.put(
-        "description",
-        "The access token; `trainyard token` prints it. The routes that predict also accept a token of `trainyard token create`.");
-    schemas.ref(Problem.class);
-    ObjectNode all = components.putObject("schemas");
-    schemas.components().forEach(all::set);
   }
 
   private ObjectNode operation(Route route) {
@@ -123,12 +87,10 @@ public final class OpenApiDocument {
     if (!parameters.isEmpty()) {
       operation.set("parameters", parameters);
     }
-    requestBody(route).ifPresent(body -> operation.set("requestBody", body));
+    requestBody(route, doc.request()).ifPresent(body -> operation.set("requestBody", body));
     ObjectNode responses = operation.putObject("responses");
-    responses.set(Integer.toString(doc.successStatus()), success(route, doc));
-    if (route == Route.LOG_STREAM) {
-      responses.putObject("204").put("description", "The client has received the event `end`.");
-    }
+    responses.set(Integer.toString(doc.response().status()), success(route, doc));
+    responses.setAll(doc.response().others());
     ErrorResponseDocs.of(route, doc, servedRoutes, schemas)
         .forEach((status, error) -> responses.set(Integer.toString(status), error));
     return operation;
@@ -141,65 +103,52 @@ public final class OpenApiDocument {
       ObjectNode parameter = parameter(parameters, names.group(1), "path").put("required", true);
       parameter.putObject("schema").put("type", "string");
     }
-    for (RouteDoc.Parameter query : doc.query()) {
-      parameter(parameters, query.name(), "query")
-          .put("description", query.description())
-          .set("schema", tree(query.schema().getBytes(StandardCharsets.UTF_8)));
-    }
-    if (TAKES_IDEMPOTENCY_KEY.contains(route)) {
-      parameter(parameters, "Idempotency-Key", "header")
-          .put("description", "Repeating a request with the same key creates nothing new.")
-          .putObject("schema")
-          .put("type", "string")
-          .put("maxLength", 200);
-    }
+    addOptional(parameters, doc.query(), "query");
+    addOptional(parameters, doc.request().headers(), "header");
     return parameters;
   }
 
-  /** Whether the body of a route is a form with files. */
-  static boolean takesFiles(Route route) {
-    return route == Route.DATASET_ADD || route == Route.UPLOAD_STAGE || route == Route.IMPORT;
+  private static void addOptional(
+      ArrayNode parameters, List<RouteDoc.Parameter> docs, String place) {
+    for (RouteDoc.Parameter doc : docs) {
+      parameter(parameters, doc.name(), place)
+          .put("description", doc.description())
+          .set("schema", doc.schema());
+    }
   }
 
   private static ObjectNode parameter(ArrayNode parameters, String name, String place) {
     return parameters.addObject().put("name", name).put("in", place);
   }
 
-  private Optional<ObjectNode> requestBody(Route route) {
-    if (route == Route.ENCODER_FILE_STORE) {
-      return Optional.of(EncoderDocs.requestBody());
+  private Optional<ObjectNode> requestBody(Route route, RouteDoc.Request request) {
+    ObjectNode body = NODES.objectNode().put("required", request.bodyRequired());
+    ObjectNode content = body.putObject("content");
+    Optional<Class<?>> type = RouteBodies.request(route);
+    if (type.isPresent()) {
+      ObjectNode media = content.putObject(JSON);
+      media.set("schema", schemas.ref(type.get()));
+      Golden.request(route).ifPresent(example -> media.set("example", tree(example)));
     }
-    if (takesFiles(route)) {
-      return Optional.of(
-          route == Route.IMPORT ? TransferDocs.requestBody() : UploadBodyDocs.requestBody());
-    }
-    return RouteBodies.request(route)
-        .map(
-            type -> {
-              ObjectNode body = NODES.objectNode().put("required", !BODY_OPTIONAL.contains(route));
-              ObjectNode media = body.putObject("content").putObject(JSON);
-              media.set("schema", schemas.ref(type));
-              Golden.request(route).ifPresent(example -> media.set("example", tree(example)));
-              PredictionBodyDocs.addFiles(route, (ObjectNode) body.get("content"));
-              return body;
-            });
+    content.setAll(request.files());
+    return content.isEmpty() ? Optional.empty() : Optional.of(body);
   }
 
   private ObjectNode success(Route route, RouteDoc doc) {
     ObjectNode response = NODES.objectNode().put("description", doc.summary());
     Optional<Class<?>> type = RouteBodies.answer(route);
-    if (type.isEmpty() && fileType(route).isEmpty()) {
+    String fileType = doc.response().fileType();
+    if (type.isEmpty() && fileType == null) {
       return response;
     }
-    String mediaType = fileType(route).orElse(JSON);
-    ObjectNode media = response.putObject("content").putObject(mediaType);
-    if (type.isEmpty() || route == Route.LOG_STREAM) {
+    ObjectNode media = response.putObject("content").putObject(fileType == null ? JSON : fileType);
+    if (fileType != null) {
       media.putObject("schema").put("type", "string");
     } else {
-      media.set("schema", schemas.ref(type.get()));
+      media.set("schema", schemas.ref(type.orElseThrow()));
     }
     Golden.answer(route).ifPresent(example -> media.set("example", example(route, example)));
-    if (ANSWERS_CSV.contains(route)) {
+    if (doc.response().csv()) {
       response
           .withObjectProperty("content")
           .putObject("text/csv")
@@ -218,19 +167,7 @@ public final class OpenApiDocument {
     return NODES.textNode("id: 3-120\ndata: " + tree(golden) + "\n\n");
   }
 
-  private static Optional<String> fileType(Route route) {
-    return switch (route) {
-      case LOG_STREAM -> Optional.of("text/event-stream");
-      case ENCODER_FILE -> Optional.of(EncoderDocs.FILE_TYPE);
-      case METRICS -> Optional.of("text/plain");
-      case DOCS, RUN_REPORT -> Optional.of("text/html");
-      case OPENAPI -> Optional.of("application/yaml");
-      case MODEL_CONTENT, MODEL_ONNX, EXPORT -> Optional.of("application/zip");
-      default -> Optional.empty();
-    };
-  }
-
-  static JsonNode tree(byte[] json) {
+  private static JsonNode tree(byte[] json) {
     try {
       return Json.tree(json);
     } catch (IOException e) {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -92,6 +93,22 @@ class OpenApiDocumentTest {
 
   @ParameterizedTest
   @EnumSource(Route.class)
+  void everyRouteParameterAndFormFieldHasItsText(Route route) {
+    RouteDoc doc = RouteDocs.of(route);
+
+    assertThat(List.of(doc.tag(), doc.summary(), doc.description())).noneMatch(String::isBlank);
+    assertThat(Stream.concat(doc.query().stream(), doc.request().headers().stream()))
+        .allSatisfy(parameter -> assertThat(parameter.description()).isNotBlank());
+    for (JsonNode body : doc.request().files().values()) {
+      assertThat(body.at("/schema/properties").properties())
+          .filteredOn(field -> !field.getKey().equals("name"))
+          .allSatisfy(
+              field -> assertThat(field.getValue().path("description").asText("")).isNotBlank());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Route.class)
   void everyErrorIsDocumentedWithItsStatus(Route route) throws Exception {
     Role role = route.answers() == Route.Answers.WORKER ? Role.WORKER : Role.MASTER;
     JsonNode responses = operation(document(role), route).get("responses");
@@ -112,7 +129,7 @@ class OpenApiDocumentTest {
     }
     Role role = route.answers() == Route.Answers.WORKER ? Role.WORKER : Role.MASTER;
     JsonNode document = document(role);
-    String success = Integer.toString(RouteDocs.of(route).successStatus());
+    String success = Integer.toString(RouteDocs.of(route).response().status());
     JsonNode media =
         operation(document, route).at("/responses/" + success + "/content/application~1json");
 

@@ -1,0 +1,59 @@
+tag: Cluster
+routes:
+  KAFKA_STATUS:
+    summary: Show Kafka's status
+    description: >-
+      Shows the brokers, the controller, topics, under-replicated partitions and the workers' lag.
+      If Kafka has no quorum or no broker answers, the response is 503 with the status DOWN within 5
+      s.
+
+  TEST_PRODUCER:
+    summary: Send a test record
+    description: Sends one record to the test topic and returns its partition and offset.
+    errors: [KAFKA_UNAVAILABLE]
+
+  CLUSTER:
+    summary: Show the cluster
+    description: Shows the cluster's health, its workers, and the number of queued and running runs.
+
+  CLUSTER_AUDIT:
+    summary: Audit the cluster
+    description: >-
+      Replays the journal from its beginning and compares the result with the state in the running
+      master: each run must have at most one terminal state and never leave it. Reads all current
+      checkpoints and models from Cassandra and verifies their hashes. Lists runs that have waited
+      for a long time, and counts stored data that lacks a copy or that nothing refers to. Only one
+      audit runs at a time; it takes seconds to minutes.
+    query:
+      - name: waiting
+        description: Minutes after which the audit lists a run that is still QUEUED or STARTING.
+        schema:
+          type: integer
+          default: {{defaultAuditWaitingMinutes}}
+          minimum: 1
+          maximum: {{maxAuditWaitingMinutes}}
+    errors: [KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
+  WORKERS:
+    summary: List workers
+    description: Lists the workers with the state from their latest heartbeats.
+
+  WORKER_EXITED:
+    summary: Report the end of a worker
+    description: >-
+      Reports that a worker process has ended, so that its runs continue elsewhere at once.
+      Supervisors of worker processes use this route.
+    response:
+      status: 204
+    errors: [WORKER_NOT_FOUND]
+
+  SEND_TEST_RECORD:
+    summary: Send a test record
+    description: Sends one record to the test topic and returns its partition and offset.
+    errors: [KAFKA_UNAVAILABLE]
+
+  KAFKA_CLIENT:
+    summary: Show the settings for Kafka clients
+    description: >-
+      Shows the settings with which programs of your own can read from Kafka, by their names in
+      Kafka. They contain a password.

@@ -1,0 +1,156 @@
+tag: Datasets
+routes:
+  STORE_MNIST:
+    summary: Store MNIST
+    description: >-
+      Stores MNIST in Cassandra as compressed chunks of 5 MB. If it is already stored, the response
+      has the status `present`.
+    query:
+      - name: source
+        description: >-
+          `auto` uses the configured folder, the cache or the public mirrors. `synthetic` generates
+          digits instead and marks the dataset as synthetic.
+        schema: {type: string, enum: [auto, synthetic], default: auto}
+    errors: [MNIST_UNAVAILABLE, CASSANDRA_UNAVAILABLE, INSUFFICIENT_STORAGE]
+
+  WARM_CACHE:
+    summary: Cache a dataset by name
+    description: Copies all chunks of a dataset from Cassandra to Redis.
+    query:
+      - name: dataset
+        description: >-
+          The dataset's id, a unique prefix of the id, or its name; the default is `mnist`.
+        schema: {type: string}
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE, REDIS_UNAVAILABLE]
+
+  DATASETS:
+    summary: List datasets
+    description: Lists all datasets, newest first, and those that are being stored.
+    errors: [CASSANDRA_UNAVAILABLE]
+
+  DATASET_ADD:
+    summary: Upload a dataset
+    description: >-
+      Stores a dataset from a table, a zip file of pictures, or IDX files,  sent as
+      multipart/form-data. A single invalid item rejects the upload; `/api/v1/uploads` offers a
+      preview first. The dataset becomes visible when it is stored completely.
+    request:
+      files:
+        {{> upload-form}}
+    response:
+      status: 201
+    errors: [NAME_TAKEN, INVALID_DATASET, CASSANDRA_UNAVAILABLE, INSUFFICIENT_STORAGE]
+
+  DATASET_STORE_MNIST:
+    summary: Store MNIST
+    description: >-
+      Stores MNIST in Cassandra as compressed chunks of 5 MB. If it is already stored, the response
+      has the status `present`.
+    query:
+      - name: source
+        description: >-
+          `auto` uses the configured folder, the cache or the public mirrors. `synthetic` generates
+          digits instead and marks the dataset as synthetic.
+        schema: {type: string, enum: [auto, synthetic], default: auto}
+    errors: [MNIST_UNAVAILABLE, CASSANDRA_UNAVAILABLE, INSUFFICIENT_STORAGE]
+
+  DATASET:
+    summary: Show a dataset
+    description: Finds a dataset by its id, a unique prefix of the id, or one of its names.
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  DATASET_REMOVE:
+    summary: Remove a dataset
+    description: >-
+      Removes a dataset. Fails while a run that has not ended uses it. If the dataset has several
+      names and you give one of them, only this name is removed.
+    response:
+      status: 204
+    errors: [DATASET_NOT_FOUND, IN_USE, CASSANDRA_UNAVAILABLE]
+
+  DATASET_WARM:
+    summary: Cache a dataset
+    description: Copies all chunks of the dataset from Cassandra to Redis.
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE, REDIS_UNAVAILABLE]
+
+  DATASET_CHUNKS:
+    summary: Show where a dataset's chunks are stored
+    description: Shows for each chunk how many Cassandra nodes hold it and whether Redis caches it.
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  DATASET_SAMPLES:
+    summary: Show some items of a dataset
+    description: >-
+      Returns some training items: pictures as PNG in base64, table rows as their values. With
+      `item`, it returns the items at these positions, with the names of their files or with their
+      lines and original cells.
+    query:
+      - name: split
+        description: The split of the items; by default `training`.
+        schema: {type: string, enum: [training, validation, test]}
+      - name: item
+        description: The position of an item in its split, from 0. Repeat it for up to 100 items.
+        schema: {type: array, items: {type: integer, minimum: 0}}
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  DATASET_DEFAULTS:
+    summary: Show the defaults for training on a dataset
+    description: >-
+      Returns the default hyperparameters of each model type for this dataset, or why the model type
+      cannot learn it. Runs use these values for the fields that a request leaves out. `recommended`
+      is what a run of the type `auto` would get, and why; `expected` says about how long the runs
+      take. With the id of an upload, the answer is for the dataset that it would become.
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  UPLOADS:
+    summary: List uploads
+    description: Lists the uploads of this master that are neither published nor discarded.
+
+  UPLOAD_STAGE:
+    summary: Upload files for a preview
+    description: >-
+      Reads the files and returns a preview: the item shape, the classes and how often each occurs,
+      some items, and the first 20 invalid items with their place. The upload becomes a dataset only
+      when it is published; otherwise it is discarded after an hour. Sending the same files, options
+      and name again returns the same upload. If a table has classes and a number such as a price,
+      the classes become the label, with a warning; the header `Prefer: ask` refuses it instead.
+    request:
+      files:
+        {{> upload-form}}
+    response:
+      status: 201
+    errors: [INVALID_DATASET, INSUFFICIENT_STORAGE]
+
+  UPLOAD:
+    summary: Show an upload
+    description: Shows the preview of an upload.
+    errors: [UPLOAD_NOT_FOUND]
+
+  UPLOAD_CHANGE:
+    summary: Change an upload
+    description: >-
+      Renames the future dataset, or reads the uploaded files again with other options, and returns
+      the new preview. If the files cannot be read with these options, the upload stays as it was.
+    errors: [UPLOAD_NOT_FOUND, INVALID_DATASET, INSUFFICIENT_STORAGE]
+
+  UPLOAD_PUBLISH:
+    summary: Publish an upload
+    description: >-
+      Stores the upload as a dataset. If it has invalid items, set `leaveOutFaults` to publish only
+      the valid ones; otherwise the request fails. If it is already published, the response has the
+      status `present`.
+    response:
+      status: 201
+    errors:
+      - UPLOAD_NOT_FOUND
+      - NAME_TAKEN
+      - INVALID_DATASET
+      - CASSANDRA_UNAVAILABLE
+      - INSUFFICIENT_STORAGE
+
+  UPLOAD_DISCARD:
+    summary: Discard an upload
+    description: Deletes the upload and its files.
+    response:
+      status: 204
+    errors: [UPLOAD_NOT_FOUND]

@@ -1,0 +1,3 @@
+- name: Idempotency-Key
+  description: Repeating a request with the same key creates nothing new.
+  schema: {type: string, maxLength: 200}

@@ -1,0 +1,5 @@
+{{#pictureTypes}}
+{{.}}:
+  schema:
+    contentMediaType: {{.}}
+{{/pictureTypes}}

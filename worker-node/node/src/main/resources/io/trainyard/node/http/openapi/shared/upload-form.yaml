@@ -1,0 +1,133 @@
+multipart/form-data:
+  schema:
+    type: object
+    required: [name]
+    properties:
+      name:
+        type: string
+      table:
+        type: string
+        contentMediaType: application/octet-stream
+        description: >-
+          A table with a column to predict: CSV, also compressed with gzip or zip, XLSX, ODS,
+          Parquet, JSON Lines or ARFF.
+      testTable:
+        type: string
+        contentMediaType: application/octet-stream
+        description: A table with the same columns, used as the test set.
+      pictures:
+        type: string
+        contentMediaType: application/octet-stream
+        description: >-
+          A zip file of pictures: in one folder for each class, or with a table or file names that
+          give the classes or numbers. Or a zip file of .txt files, in one folder for each class.
+      testPictures:
+        type: string
+        contentMediaType: application/octet-stream
+        description: >-
+          A zip file of the same structure, used as the test set; otherwise folders named `test` in
+          `pictures` are used.
+      trainImages:
+        type: string
+        contentMediaType: application/octet-stream
+        description: An IDX file, compressed with gzip or not; requires `trainLabels`.
+      trainLabels:
+        type: string
+        contentMediaType: application/octet-stream
+        description: An IDX file, compressed with gzip or not.
+      testImages:
+        type: string
+        contentMediaType: application/octet-stream
+        description: An IDX file, compressed with gzip or not; requires `testLabels`.
+      testLabels:
+        type: string
+        contentMediaType: application/octet-stream
+        description: An IDX file, compressed with gzip or not.
+      label:
+        type: string
+        description: >-
+          For a table: the column to predict, by name or by number from 1. For pictures: the level
+          of the folders that are the classes, from 1, or a column of the table beside them.
+      predict:
+        type: string
+        description: Whether the label is `classes` or a `number`.
+      mergeClasses:
+        type: string
+        description: >-
+          `true` makes one class of names that differ only in letter case or a final period.
+      header:
+        type: string
+        description: >-
+          For a table: whether its first line contains the column names, `true` or `false`.
+      delimiter:
+        type: string
+        description: >-
+          For a table: the delimiter, which is a comma, semicolon, tab, vertical bar or blank.
+      decimalComma:
+        type: string
+        description: >-
+          For a table: `true` reads 1,234 as 1.234, `false` as 1234, where the cells leave it open.
+      dayFirst:
+        type: string
+        description: >-
+          For a table: `true` reads 03/04/2026 as the third of April, `false` as the fourth of
+          March, where the cells leave it open.
+      columnUses:
+        type: string
+        description: >-
+          For a table: what becomes of single columns, by name or by number from 1, as a JSON object
+          such as `{"age":"NUMBER","ticket":"LEFT_OUT"}`. Others are detected. The uses are
+          {{columnUses}}.
+      textColumns:
+        type: string
+        description: >-
+          For a table: columns to learn from as text, by name or by number from 1, as a JSON list
+          such as `["review"]`. Columns of sentences are detected.
+      resize:
+        type: string
+        description: >-
+          For pictures: the size to scale them to, as rows x columns, such as `28x28`.
+      as:
+        type: string
+        description: Whether tables hold recordings, `series`, or independent rows, `table`.
+      idColumn:
+        type: string
+        description: >-
+          For recordings: the column that names the recording of a row.
+      timeColumn:
+        type: string
+        description: >-
+          For recordings: the column that orders the rows of a recording.
+      window:
+        type: string
+        description: >-
+          For a log: the number of rows in a window.
+      stride:
+        type: string
+        description: >-
+          For a log: the rows from the start of one window to that of the next.
+      joinFiles:
+        type: string
+        description: >-
+          For recordings: whether the tables of a folder are the sensors of one recording.
+      grey:
+        type: string
+        description: >-
+          For pictures: `true` removes colours.
+      testShare:
+        type: string
+        description: >-
+          The share of items, such as `0.1`, that becomes the test set if none is uploaded.
+      group:
+        type: string
+        description: >-
+          For a table: the column whose equal cells keep rows in one split, by name or by number
+          from 1, or `none`. Repeated ids are detected.
+      split:
+        type: string
+        description: >-
+          `random` draws each item alone, also equal ones. `time` tests on the latest rows of a
+          table.
+      seed:
+        type: string
+        description: The seed for the choice of test items.
