@@ -1,9 +1,7 @@
 package io.trainyard.localcluster.install;
 
 import io.trainyard.localcluster.LocalClusterException;
-import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,23 +170,5 @@ public sealed interface Installation {
     public Path redisFolder() {
       return root.resolve("infra/services/redis/target/lib");
     }
-  }
-
-  /**
-   * Finds a jar of any version.
-   *
-   * @param glob for example {@code jamm-*.jar}
-   * @throws LocalClusterException if there is no such jar
-   */
-  static Path jarIn(Path folder, String glob) {
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, glob)) {
-      for (Path jar : found) {
-        return jar;
-      }
-    } catch (IOException e) {
-      throw new LocalClusterException(
-          "The folder " + folder + " cannot be read; install Trainyard again.", e);
-    }
-    throw new LocalClusterException("No " + glob + " in " + folder + "; install Trainyard again.");
   }
 }
