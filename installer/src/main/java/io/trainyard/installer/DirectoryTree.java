@@ -27,7 +27,10 @@ final class DirectoryTree {
         Files.createDirectories(destination);
       } else {
         Files.copy(
-            file, destination, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+            file,
+            destination,
+            StandardCopyOption.REPLACE_EXISTING,
+            StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
   }
