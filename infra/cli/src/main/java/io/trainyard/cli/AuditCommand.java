@@ -6,24 +6,11 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard audit}: checks the invariants of the running cluster. */
-@Command(
-    name = "audit",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Check the stored data of the running cluster.",
-      "The audit compares the state of all runs with their recorded history, and verifies every"
-          + " checkpoint and model. The exit code is 1 if it finds a violation."
-    })
+@Command(name = "audit", mixinStandardHelpOptions = true)
 public final class AuditCommand extends ClusterCommand {
   private static final String TEN = "10";
 
-  @Option(
-      names = "--waiting",
-      paramLabel = "MINUTES",
-      defaultValue = TEN,
-      description =
-          "Also list runs that have waited for more than this many minutes (default:"
-              + " ${DEFAULT-VALUE}).")
+  @Option(names = "--waiting", paramLabel = "MINUTES", defaultValue = TEN)
   private int minutes;
 
   public AuditCommand(CommandContext context) {

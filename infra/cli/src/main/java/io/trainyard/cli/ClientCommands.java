@@ -33,9 +33,10 @@ import picocli.CommandLine;
 public final class ClientCommands {
   private ClientCommands() {}
 
-  /** Adds the commands in the order in which the help lists them. */
+  /** Adds the commands in the order in which the help lists them, and the texts of the help. */
   public static CommandLine addTo(CommandLine program, CommandContext context) {
     program
+        .setResourceBundle(new HelpTexts())
         .addSubcommand(TrainCommand.with(context))
         .addSubcommand("search", SearchCommand.with(context))
         .addSubcommand(new AuditCommand(context))

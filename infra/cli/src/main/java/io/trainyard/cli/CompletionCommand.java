@@ -8,15 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code trainyard completion}: prints a script with which bash and zsh complete commands. */
-@Command(
-    name = "completion",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Print a completion script for bash and zsh.",
-      "Add the line below to ~/.bashrc or ~/.zshrc."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  source <(trainyard completion)")
+@Command(name = "completion", mixinStandardHelpOptions = true)
 public final class CompletionCommand implements Callable<Integer> {
   private final CommandContext context;
 

@@ -21,14 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard desktop}: opens the control center in a separate JVM. */
-@Command(
-    name = "desktop",
-    description = {
-      "Open the control center.",
-      "It shows the cluster that it showed last, or the one chosen with `trainyard --cluster`.",
-      "The cluster and its runs continue when you close the window."
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "desktop", mixinStandardHelpOptions = true)
 public final class DesktopCommand implements Callable<Integer> {
   /**
    * Only the quick compiler. The optimizing one delays the first frame and then keeps a core busy
@@ -50,11 +43,7 @@ public final class DesktopCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(
-      names = "--screenshots",
-      paramLabel = "DIR",
-      description =
-          "Save a screenshot of each page, in both themes and two sizes, in this folder and exit.")
+  @Option(names = "--screenshots", paramLabel = "DIR")
   private @Nullable Path screenshots;
 
   public DesktopCommand(Console console, ChosenCluster cluster) {

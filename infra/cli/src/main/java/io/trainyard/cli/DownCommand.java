@@ -14,23 +14,18 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard down}: stops the cluster; its data stays. */
-@Command(
-    name = "down",
-    description = "Stop the cluster. Its data stays for the next `trainyard up`.",
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard down", "  trainyard down --purge --yes"},
-    mixinStandardHelpOptions = true)
+@Command(name = "down", mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(names = "--purge", description = "Also delete all datasets, runs and models.")
+  @Option(names = "--purge")
   private boolean purge;
 
-  @Option(names = "--yes", description = "With --purge, do not ask for confirmation.")
+  @Option(names = "--yes")
   private boolean yes;
 
-  @Option(names = "--compose", description = "The same as `trainyard --cluster compose down`.")
+  @Option(names = "--compose")
   private boolean compose;
 
   public DownCommand(Console console, ChosenCluster cluster) {

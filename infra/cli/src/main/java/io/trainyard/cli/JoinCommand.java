@@ -25,45 +25,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard join}: starts workers here for the cluster of another computer. */
-@Command(
-    name = "join",
-    description = {
-      "Add the workers of this computer to the cluster of another one.",
-      "Type `trainyard up --share` on the other computer: it prints the address and the token. Then"
-          + " all commands and the control center on this computer use that cluster, until you type"
-          + " `trainyard leave`.",
-      "If the address of the other computer has changed, type `trainyard join ADDRESS` without a token."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard join 192.168.1.20:7443 TOKEN --workers 4",
-    mixinStandardHelpOptions = true)
+@Command(name = "join", mixinStandardHelpOptions = true)
 public final class JoinCommand implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(
-      index = "0",
-      paramLabel = "ADDRESS",
-      description = "The address of the other computer, with its port unless that is 7443.")
+  @Parameters(index = "0", paramLabel = "ADDRESS", descriptionKey = "address")
   private String address = "";
 
-  @Parameters(
-      index = "1..*",
-      arity = "0..*",
-      paramLabel = "TOKEN",
-      description =
-          "The token; - reads it from standard input, so that other users of this computer cannot see"
-              + " it.")
+  @Parameters(index = "1..*", arity = "0..*", paramLabel = "TOKEN", descriptionKey = "token")
   private List<String> token = List.of();
 
-  @Option(
-      names = "--workers",
-      paramLabel = "N",
-      description = "The number of workers on this computer (default: 2).")
+  @Option(names = "--workers", paramLabel = "N")
   private int workers = Topology.standard().workers();
 
-  @Option(
-      names = "--name",
-      description = "The name of this computer in the cluster (default: its host name).")
+  @Option(names = "--name")
   private @Nullable String name;
 
   public JoinCommand(Console console) {

@@ -14,13 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard leave}: ends the workers here and leaves the cluster of another computer. */
-@Command(
-    name = "leave",
-    description = {
-      "Leave the cluster that this computer joined with `trainyard join`.",
-      "The workers of this computer save their runs and end. Other workers continue these runs."
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "leave", mixinStandardHelpOptions = true)
 public final class LeaveCommand implements Callable<Integer> {
   private final Console console;
 

@@ -17,26 +17,9 @@ import picocli.CommandLine.Spec;
 /** The {@code trainyard} command line. */
 @Command(
     name = "trainyard",
-    description = "Train deep-learning models on a cluster of workers.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
-    synopsisSubcommandLabel = "[COMMAND]",
-    footer = {
-      "",
-      "Without a command, Trainyard opens the control center, or prints this help if there is no"
-          + " display.",
-      "Data is in ~/.trainyard; the environment variable TRAINYARD_HOME sets another folder.",
-      "",
-      "Example:",
-      "  trainyard train cnn"
-    },
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {
-      "0:The command succeeded.",
-      "1:The command failed.",
-      "2:The command was used incorrectly.",
-      "130:The command was interrupted with Ctrl+C."
-    })
+    synopsisSubcommandLabel = "[COMMAND]")
 public final class Main implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // Set by picocli before anything runs.
   @Spec
@@ -50,13 +33,7 @@ public final class Main implements Callable<Integer> {
     this.cluster = cluster;
   }
 
-  @Option(
-      names = "--cluster",
-      paramLabel = "box|compose",
-      description =
-          "The cluster to use: box (the local cluster, the default) or compose (the cluster in Docker"
-              + " containers). Write it before the command: `trainyard --cluster compose runs`. The"
-              + " environment variable TRAINYARD_CLUSTER does the same.")
+  @Option(names = "--cluster", paramLabel = "box|compose")
   void choose(ClusterKind kind) {
     cluster.choose(kind);
   }

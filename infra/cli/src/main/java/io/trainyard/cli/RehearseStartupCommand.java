@@ -27,24 +27,17 @@ import picocli.CommandLine.Option;
  * {@code trainyard rehearse}: starts and stops a temporary local cluster once, to create the class
  * archives and unpack the maths library that make every later start faster. The build calls it.
  */
-@Command(
-    name = "rehearse",
-    hidden = true,
-    description = "Start and stop a temporary cluster once to make later starts faster.",
-    mixinStandardHelpOptions = true)
+@Command(name = "rehearse", hidden = true, mixinStandardHelpOptions = true)
 public final class RehearseStartupCommand implements Callable<Integer> {
   private final Console console;
 
-  @Option(names = "--window", description = "Also open the control center, without a display.")
+  @Option(names = "--window")
   private boolean window;
 
-  @Option(names = "--force", description = "Rehearse even if the class archives are up to date.")
+  @Option(names = "--force")
   private boolean force;
 
-  @Option(
-      names = "--command-archive",
-      paramLabel = "FILE",
-      description = "Also create the class archive of the command line.")
+  @Option(names = "--command-archive", paramLabel = "FILE")
   private @Nullable Path commandArchive;
 
   public RehearseStartupCommand(Console console) {

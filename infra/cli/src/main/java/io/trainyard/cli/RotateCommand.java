@@ -22,14 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard rotate}: replaces the secrets of the local cluster. */
-@Command(
-    name = "rotate",
-    description = {
-      "Replace the access token and the password of the local cluster.",
-      "A running cluster restarts; unfinished runs continue from their checkpoints. Other computers"
-          + " must join again."
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "rotate", mixinStandardHelpOptions = true)
 public final class RotateCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;

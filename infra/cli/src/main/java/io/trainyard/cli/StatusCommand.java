@@ -22,21 +22,15 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard status}: shows the services of the cluster. */
-@Command(
-    name = "status",
-    description = {
-      "Show the services of the cluster.",
-      "The exit code is 1 if the cluster is not running."
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "status", mixinStandardHelpOptions = true)
 public final class StatusCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json")
   private boolean json;
 
-  @Option(names = "--compose", description = "The same as `trainyard --cluster compose status`.")
+  @Option(names = "--compose")
   private boolean compose;
 
   public StatusCommand(Console console, ChosenCluster cluster) {

@@ -10,23 +10,11 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard token}: prints the access token, or the path of its header file. */
-@Command(
-    name = "token",
-    mixinStandardHelpOptions = true,
-    description = "Print the access token of the REST API, or manage tokens that can only predict.",
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard token",
-      "  curl -H @\"$(trainyard token --header)\" http://127.0.0.1:5000/api/v1/runs",
-      "  trainyard token create \"web shop\" --label production"
-    })
+@Command(name = "token", mixinStandardHelpOptions = true)
 public final class TokenCommand implements Callable<Integer> {
   private final CommandContext context;
 
-  @Option(
-      names = "--header",
-      description =
-          "Print the path of a file that contains the token as an HTTP header, for `curl -H @FILE`.")
+  @Option(names = "--header")
   private boolean header;
 
   public TokenCommand(CommandContext context) {

@@ -9,21 +9,11 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard unshare}: disconnects all other computers from the local cluster. */
-@Command(
-    name = "unshare",
-    description = {
-      "Disconnect all other computers from the local cluster.",
-      "Their runs continue on the workers of this computer. Join commands printed by `trainyard up --share` that"
-          + " nobody has used become invalid.",
-      "They know the access token and the password, so the command replaces both, as `trainyard rotate` does."
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "unshare", mixinStandardHelpOptions = true)
 public final class UnshareCommand implements Callable<Integer> {
   private final Console console;
 
-  @Option(
-      names = "--keep-secrets",
-      description = "Keep the token and the password, and do not restart the cluster.")
+  @Option(names = "--keep-secrets")
   private boolean keepSecrets;
 
   public UnshareCommand(Console console) {

@@ -16,71 +16,35 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard up}: starts the cluster unless it runs. */
-@Command(
-    name = "up",
-    description = {
-      "Start the cluster on this computer, unless it is running.",
-      "The command then shows changes in the state of the services. Ctrl+C ends this"
-          + " display; the cluster continues."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard up --workers 4 --detach",
-      "  trainyard up --port master=5010",
-      "  trainyard up --share"
-    },
-    mixinStandardHelpOptions = true)
+@Command(name = "up", mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
   private static final String PORTS = "TRAINYARD_PORTS";
 
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(
-      names = "--full",
-      description =
-          "Local cluster only: start three Kafka brokers and two Cassandra nodes, and store all data"
-              + " twice. This cluster has its own datasets and runs.")
+  @Option(names = "--full")
   private boolean full;
 
-  @Option(
-      names = "--workers",
-      paramLabel = "N",
-      description = "The number of workers (default: 2).")
+  @Option(names = "--workers", paramLabel = "N")
   private @Nullable Integer workers;
 
-  @Option(names = "--detach", description = "Exit as soon as the cluster is ready.")
+  @Option(names = "--detach")
   private boolean detach;
 
-  @Option(
-      names = "--port",
-      paramLabel = "NAME=PORT",
-      description =
-          "Local cluster only: set the port of a service, for example master=5010 or kafka-1=9192."
-              + " You can repeat this option. The command fails if the port is in use. Without this"
-              + " option, a service whose default port is in use takes a free port near it. The"
-              + " environment variable TRAINYARD_PORTS does the same (NAME=PORT,...); \"any\" takes"
-              + " free ports for all services.")
+  @Option(names = "--port", paramLabel = "NAME=PORT")
   private List<String> ports = List.of();
 
-  @Option(
-      names = "--share",
-      description =
-          "Local cluster only: let another computer add its workers to the cluster, and print the"
-              + " command to type there. Each printed command works for one computer, for 24 hours."
-              + " `trainyard unshare` disconnects all other computers.")
+  @Option(names = "--share")
   private boolean share;
 
-  @Option(names = "--services-only", hidden = true, description = "Start no master and no workers.")
+  @Option(names = "--services-only", hidden = true)
   private boolean servicesOnly;
 
-  @Option(
-      names = "--only-warn",
-      hidden = true,
-      description = "Succeed if the containers can train.")
+  @Option(names = "--only-warn", hidden = true)
   private boolean onlyWarn;
 
-  @Option(names = "--compose", description = "The same as `trainyard --cluster compose up`.")
+  @Option(names = "--compose")
   private boolean compose;
 
   public UpCommand(Console console, ChosenCluster cluster) {

@@ -14,18 +14,9 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard compare}: shows the settings and results of runs side by side. */
-@Command(
-    name = "compare",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Compare the results of 2 to 10 runs, say whether they differ by more than noise, and show the settings that differ.",
-      "In the table, `best` is the lowest loss or error, or the highest accuracy. `train loss` is measured on"
-          + " single batches."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard compare baseline faster", "  trainyard compare 3f2a 9c01 last --json"})
+@Command(name = "compare", mixinStandardHelpOptions = true)
 public final class CompareCommand extends ClusterCommand {
-  @Parameters(paramLabel = "RUN", arity = "1..*", description = RunLookup.SEVERAL)
+  @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
   private List<String> runs = List.of();
 
   public CompareCommand(CommandContext context) {

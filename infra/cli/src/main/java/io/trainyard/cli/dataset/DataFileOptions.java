@@ -19,16 +19,10 @@ public final class DataFileOptions {
   /** Such a command has a seed of its own. */
   private static final String SEED = "--seed";
 
-  @Option(
-      names = "--test",
-      paramLabel = "FILE|FOLDER",
-      description = "A file or folder of the same kind with the test set.")
+  @Option(names = "--test", paramLabel = "FILE|FOLDER", descriptionKey = "data-file-options.test")
   private @Nullable Path test;
 
-  @Option(
-      names = "--yes",
-      description =
-          "Leave out faulty items and use the rest. If the label is unclear, take a column of classes that fits.")
+  @Option(names = "--yes", descriptionKey = "data-file-options.yes")
   private boolean yes;
 
   private final DatasetParsingOptions reading = new DatasetParsingOptions();

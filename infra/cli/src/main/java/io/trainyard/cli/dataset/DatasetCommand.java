@@ -6,14 +6,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard dataset}: groups the commands for datasets; shows its help on its own. */
-@Command(
-    name = "dataset",
-    mixinStandardHelpOptions = true,
-    description = "Store, list, show and remove datasets.")
+@Command(name = "dataset", mixinStandardHelpOptions = true)
 public final class DatasetCommand extends CommandGroup {
-  /** Describes a parameter that names a dataset. */
-  public static final String REFERENCE = "A dataset id or its first characters, or a name.";
-
   public static CommandLine with(CommandContext context) {
     return new CommandLine(new DatasetCommand())
         .addSubcommand(new DatasetAddCommand(context))

@@ -14,26 +14,19 @@ import picocli.CommandLine.Parameters;
 
 /** The options that name the files of a new dataset. */
 final class DatasetFileOptions {
-  @Option(
-      names = "--name",
-      paramLabel = "NAME",
-      description =
-          "The name of the dataset (default: the name of the file or folder; required with"
-              + " --train-images).")
+  @Option(names = "--name", paramLabel = "NAME", descriptionKey = "dataset-file-options.name")
   private @Nullable String name;
 
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|FOLDER",
-      description =
-          "A table, a .zip file, or a folder with pictures or IDX files. You can also list IDX files"
-              + " that are named like those of MNIST.")
+      descriptionKey = "dataset-file-options.file-folder-argument")
   private List<Path> paths = new ArrayList<>();
 
   @Option(
       names = "--test",
       paramLabel = "FILE|FOLDER",
-      description = "A file or folder of the same kind with the test set.")
+      descriptionKey = "dataset-file-options.test")
   private @Nullable Path test;
 
   @Option(

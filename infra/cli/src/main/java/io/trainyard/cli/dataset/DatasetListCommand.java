@@ -11,10 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard dataset list}: lists the datasets. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = "List the datasets, newest first.")
+@Command(name = "list", mixinStandardHelpOptions = true)
 public final class DatasetListCommand extends ClusterCommand {
   public DatasetListCommand(CommandContext context) {
     super(context);

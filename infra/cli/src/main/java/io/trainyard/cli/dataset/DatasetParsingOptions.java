@@ -21,100 +21,85 @@ final class DatasetParsingOptions {
   @Option(
       names = "--label",
       paramLabel = "COLUMN",
-      description =
-          "Tables: the name or the number (from 1) of the column to predict (default:"
-              + " detected by names, values and position). Pictures: the level of the"
-              + " folders that are the classes (default: 1), or a column of the table"
-              + " beside them.")
+      descriptionKey = "dataset-parsing-options.label")
   private @Nullable String label;
 
   @Option(
       names = "--predict",
       paramLabel = "classes|number",
-      description = "Whether the label is classes or a number (default: detected).")
+      descriptionKey = "dataset-parsing-options.predict")
   private @Nullable String predict;
 
-  @Option(
-      names = "--merge-classes",
-      description = "Make one class of names that differ only in letter case or a final period.")
+  @Option(names = "--merge-classes", descriptionKey = "dataset-parsing-options.merge-classes")
   private boolean mergeClasses;
 
-  @Option(
-      names = "--header",
-      negatable = true,
-      description = "Tables: whether the first line names the columns (default: detected).")
+  @Option(names = "--header", negatable = true, descriptionKey = "dataset-parsing-options.header")
   private @Nullable Boolean header;
 
   @Option(
       names = "--delimiter",
       paramLabel = "CHAR",
-      description = "Tables: the character between cells: , ; | tab or blank (default: detected).")
+      descriptionKey = "dataset-parsing-options.delimiter")
   private @Nullable String delimiter;
 
   @Option(
       names = "--column",
       paramLabel = "NAME=USE",
-      description =
-          "Tables: how to use a column, given by name or position: number, yes-no, date, category,"
-              + " text, class or left-out (default: detected). You can repeat this option.")
+      descriptionKey = "dataset-parsing-options.column")
   private List<String> columns = new ArrayList<>();
 
   @Option(
       names = "--decimal",
       paramLabel = "comma|point",
-      description =
-          "Tables: the decimal sign: with comma, 1,234 means 1.234; with point, 1234 (default:"
-              + " detected).")
+      descriptionKey = "dataset-parsing-options.decimal")
   private @Nullable String decimal;
 
   @Option(
       names = "--dates",
       paramLabel = "day-first|month-first",
-      description = "Tables: whether 03/04/2026 is in April or March (default: detected).")
+      descriptionKey = "dataset-parsing-options.dates")
   private @Nullable String dates;
 
   @Option(
       names = "--as",
       paramLabel = "series|table",
-      description = "Whether the data are recordings or independent rows (default: detected).")
+      descriptionKey = "dataset-parsing-options.as")
   private @Nullable String as;
 
   @Option(
       names = "--id-column",
       paramLabel = "COLUMN",
-      description = "Recordings: the column that names the recording of a row (default: detected).")
+      descriptionKey = "dataset-parsing-options.id-column")
   private @Nullable String idColumn;
 
   @Option(
       names = "--time-column",
       paramLabel = "COLUMN",
-      description = "Recordings: the column that orders their rows (default: detected).")
+      descriptionKey = "dataset-parsing-options.time-column")
   private @Nullable String timeColumn;
 
   @Option(
       names = "--window",
       paramLabel = "ROWS",
-      description = "Logs: the length of a window (default: from how long a label lasts).")
+      descriptionKey = "dataset-parsing-options.window")
   private @Nullable String window;
 
   @Option(
       names = "--stride",
       paramLabel = "ROWS",
-      description = "Logs: the distance between the starts of windows (default: half a window).")
+      descriptionKey = "dataset-parsing-options.stride")
   private @Nullable String stride;
 
   @Option(
       names = "--join-files",
       negatable = true,
-      description =
-          "Recordings: whether the files of a folder are the sensors of one recording (default: detected).")
+      descriptionKey = "dataset-parsing-options.join-files")
   private @Nullable Boolean joinFiles;
 
   @Option(
       names = "--resize",
       paramLabel = "ROWSxCOLUMNS",
-      description =
-          "Pictures: scale all pictures to this size, such as 28x28. They keep their proportions.")
+      descriptionKey = "dataset-parsing-options.resize")
   private @Nullable String resize;
 
   @Option(names = "--grey", description = "Pictures: convert them to grayscale.")
@@ -123,29 +108,22 @@ final class DatasetParsingOptions {
   @Option(
       names = "--test-share",
       paramLabel = "SHARE",
-      description =
-          "The share of items that becomes the test set if you give none, up to 0.5 (default: one in"
-              + " six).")
+      descriptionKey = "dataset-parsing-options.test-share")
   private @Nullable String testShare;
 
   @Option(
       names = "--group",
       paramLabel = "COLUMN|none",
-      description =
-          "Tables: keep rows with the same value in this column, such as a patient, in one split and one fold (default: detected).")
+      descriptionKey = "dataset-parsing-options.group")
   private @Nullable String group;
 
   @Option(
       names = "--split",
       paramLabel = "random|time",
-      description =
-          "With time, the latest rows of a table become the test set. With random, each item is drawn alone (default: at random, with equal items and groups kept together).")
+      descriptionKey = "dataset-parsing-options.split")
   private @Nullable String split;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "NUMBER",
-      description = "The random seed for choosing test items (default: 0).")
+  @Option(names = "--seed", paramLabel = "NUMBER", descriptionKey = "dataset-parsing-options.seed")
   private @Nullable String seed;
 
   /** Throws a UsageException that names the invalid option. */

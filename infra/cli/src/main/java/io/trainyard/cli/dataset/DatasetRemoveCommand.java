@@ -9,22 +9,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard dataset rm}: removes a dataset that no run uses. */
-@Command(
-    name = "rm",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Remove a dataset.",
-      "This cannot be undone. The command fails if an unfinished run uses the dataset.",
-      "If a dataset has several names, giving a name removes only that name; giving the id removes"
-          + " the dataset."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard dataset rm fashion")
+@Command(name = "rm", mixinStandardHelpOptions = true)
 public final class DatasetRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "DATASET", description = DatasetCommand.REFERENCE)
+  @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")
   private String dataset;
 
   public DatasetRemoveCommand(CommandContext context) {

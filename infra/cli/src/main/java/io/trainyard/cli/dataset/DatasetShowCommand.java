@@ -15,15 +15,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard dataset show}: shows the details of a dataset. */
-@Command(
-    name = "show",
-    mixinStandardHelpOptions = true,
-    description = "Show the details of a dataset.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard dataset show mnist")
+@Command(name = "show", mixinStandardHelpOptions = true)
 public final class DatasetShowCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "DATASET", description = DatasetCommand.REFERENCE)
+  @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")
   private String dataset;
 
   public DatasetShowCommand(CommandContext context) {

@@ -9,19 +9,9 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard dataset mnist}: stores MNIST or synthetic digits. */
-@Command(
-    name = "mnist",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Store MNIST from the folder in TRAINYARD_MNIST_DIR, the cache or a public mirror.",
-      "Set TRAINYARD_MNIST_DIR before the cluster starts."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard dataset mnist", "  trainyard dataset mnist --synthetic"})
+@Command(name = "mnist", mixinStandardHelpOptions = true)
 public final class MnistStoreCommand extends ClusterCommand {
-  @Option(
-      names = "--synthetic",
-      description = "Instead, generate and store the dataset synthetic-digits.")
+  @Option(names = "--synthetic")
   private boolean synthetic;
 
   public MnistStoreCommand(CommandContext context) {

@@ -8,19 +8,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard dataset discard}: deletes an upload that is not published. */
-@Command(
-    name = "discard",
-    mixinStandardHelpOptions = true,
-    description = "Discard an upload that is not published yet.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard dataset discard 5d0c7a91e2b64f38")
+@Command(name = "discard", mixinStandardHelpOptions = true)
 public final class UploadDiscardCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      paramLabel = "UPLOAD",
-      description = "The id of the upload; see `trainyard dataset uploads`.")
+  @Parameters(paramLabel = "UPLOAD", descriptionKey = "upload")
   private String upload;
 
   public UploadDiscardCommand(CommandContext context) {

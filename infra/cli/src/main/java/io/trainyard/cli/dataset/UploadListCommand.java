@@ -11,10 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard dataset uploads}: lists the uploads that are not published. */
-@Command(
-    name = "uploads",
-    mixinStandardHelpOptions = true,
-    description = "List the uploads that you can publish or discard.")
+@Command(name = "uploads", mixinStandardHelpOptions = true)
 public final class UploadListCommand extends ClusterCommand {
   public UploadListCommand(CommandContext context) {
     super(context);

@@ -11,23 +11,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard dataset publish}: makes an upload available as a dataset. */
-@Command(
-    name = "publish",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Publish an upload from `trainyard dataset add`.",
-      "You can train only on published datasets."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard dataset publish 5d0c7a91e2b64f38 --yes")
+@Command(name = "publish", mixinStandardHelpOptions = true)
 public final class UploadPublishCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      paramLabel = "UPLOAD",
-      description = "The id of the upload; see `trainyard dataset uploads`.")
+  @Parameters(paramLabel = "UPLOAD", descriptionKey = "upload")
   private String upload;
 
-  @Option(names = "--yes", description = "Leave out faulty items and publish the rest.")
+  @Option(names = "--yes")
   private boolean yes;
 
   public UploadPublishCommand(CommandContext context) {

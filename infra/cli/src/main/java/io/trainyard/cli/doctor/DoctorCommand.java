@@ -15,24 +15,17 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard doctor}: checks whether this computer can run Trainyard, and suggests fixes. */
-@Command(
-    name = "doctor",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Check whether this computer can run Trainyard.",
-      "The checks start no cluster and use the network only with --network or HTTPS_PROXY. The exit code is 1 if a check fails;"
-          + " warnings do not count as failures."
-    })
+@Command(name = "doctor", mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
   private static final String MORE_TO_COME = "  ...";
 
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json")
   private boolean json;
 
-  @Option(names = "--network", description = "Also try the downloads that Trainyard may need.")
+  @Option(names = "--network")
   private boolean network;
 
   public DoctorCommand(Console console, ChosenCluster cluster) {

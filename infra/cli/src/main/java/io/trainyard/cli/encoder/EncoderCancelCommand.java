@@ -11,13 +11,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard encoder cancel}: ends the download of weights. */
-@Command(
-    name = "cancel",
-    mixinStandardHelpOptions = true,
-    description = "Cancel the download of an encoder's weights. Runs that wait for them fail.")
+@Command(name = "cancel", mixinStandardHelpOptions = true)
 final class EncoderCancelCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "ENCODER", description = "See `trainyard encoder list`.")
+  @Parameters(paramLabel = "ENCODER", descriptionKey = "encoder")
   private String name;
 
   EncoderCancelCommand(CommandContext context) {

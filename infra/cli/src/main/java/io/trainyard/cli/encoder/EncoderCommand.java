@@ -10,10 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard encoder}: groups the commands for encoders; shows its help on its own. */
-@Command(
-    name = "encoder",
-    mixinStandardHelpOptions = true,
-    description = "List the pretrained encoders, and fetch their weights in advance.")
+@Command(name = "encoder", mixinStandardHelpOptions = true)
 public final class EncoderCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {
     return new CommandLine(new EncoderCommand())

@@ -19,37 +19,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard encoder fetch}: brings weights into the cluster, and from there to a folder. */
-@Command(
-    name = "fetch",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Store the weights of encoders in the cluster, so that no run has to download them.",
-      "The master downloads them from huggingface.co. For a computer without a network, save them with --to on another one, and read them with --from.",
-      "The command starts the cluster if necessary. After Ctrl+C, a download continues; `trainyard encoder cancel` ends it."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard encoder fetch dinov2-small minilm",
-      "  trainyard encoder fetch --to /media/stick/weights",
-      "  trainyard encoder fetch --from /media/stick/weights"
-    })
+@Command(name = "fetch", mixinStandardHelpOptions = true)
 final class EncoderFetchCommand extends ClusterCommand {
-  @Parameters(
-      paramLabel = "ENCODER",
-      arity = "0..*",
-      description = "See `trainyard encoder list` (default: all; with --from, all in the folder).")
+  @Parameters(paramLabel = "ENCODER", arity = "0..*", descriptionKey = "encoder")
   private List<String> names = new ArrayList<>();
 
-  @Option(
-      names = "--from",
-      paramLabel = "FOLDER",
-      description = "Take the files from this folder instead of downloading them.")
+  @Option(names = "--from", paramLabel = "FOLDER")
   private @Nullable Path from;
 
-  @Option(
-      names = "--to",
-      paramLabel = "FOLDER",
-      description = "Also save the files in this folder.")
+  @Option(names = "--to", paramLabel = "FOLDER")
   private @Nullable Path to;
 
   EncoderFetchCommand(CommandContext context) {

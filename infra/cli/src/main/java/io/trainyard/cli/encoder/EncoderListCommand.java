@@ -13,11 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard encoder list}: lists the encoders and the state of their weights. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description =
-        "List the encoders with size and licence, and whether the cluster has their weights.")
+@Command(name = "list", mixinStandardHelpOptions = true)
 final class EncoderListCommand extends ClusterCommand {
   EncoderListCommand(CommandContext context) {
     super(context);

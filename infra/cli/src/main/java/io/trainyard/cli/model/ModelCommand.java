@@ -6,10 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard model}: groups the commands for models; shows its help on its own. */
-@Command(
-    name = "model",
-    mixinStandardHelpOptions = true,
-    description = "List, label, download, export and remove trained models, and set thresholds.")
+@Command(name = "model", mixinStandardHelpOptions = true)
 public final class ModelCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {
     return new CommandLine(new ModelCommand())

@@ -17,34 +17,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model download}: downloads a model and checks that it is complete. */
-@Command(
-    name = "download",
-    mixinStandardHelpOptions = true,
-    description =
-        "Download the file of a model, with its encoder and without items of its dataset, and verify its checksums.",
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard model download last",
-      "  trainyard model download production --output digits.zip"
-    })
+@Command(name = "download", mixinStandardHelpOptions = true)
 public final class ModelDownloadCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  @Parameters(paramLabel = "MODEL", descriptionKey = "reference.model")
   private String model;
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "The file to write (default: MODEL-ID.zip in the current folder).")
+      paramLabel = "FILE")
   private @Nullable Path output;
 
-  @Option(names = "--force", description = "Replace the file if it exists.")
+  @Option(names = "--force")
   private boolean force;
 
-  @Option(
-      names = "--stored",
-      description =
-          "Save the stored file, whose SHA-256 is the model's id. It lacks the encoder, and can contain cells of the dataset.")
+  @Option(names = "--stored")
   private boolean stored;
 
   public ModelDownloadCommand(CommandContext context) {

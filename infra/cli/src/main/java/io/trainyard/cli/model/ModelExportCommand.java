@@ -19,44 +19,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model export}: downloads a model in a format that other programs run. */
-@Command(
-    name = "export",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Export a model for use without Trainyard.",
-      "An ONNX model runs in Python, JavaScript, Java and other languages. The command writes a zip"
-          + " file with the model, a README and example programs."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard model export last --format onnx",
-      "  trainyard model export production -o flowers.onnx"
-    })
+@Command(name = "export", mixinStandardHelpOptions = true)
 public final class ModelExportCommand extends ClusterCommand {
   private static final String TOKENIZER =
       "It takes tokens: export to a .zip file to get the tokenizer and programs that use it.";
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  @Parameters(paramLabel = "MODEL", descriptionKey = "reference.model")
   private String model;
 
-  @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      completionCandidates = FormatNames.class,
-      description = "The format: ${COMPLETION-CANDIDATES} (default: onnx).")
+  @Option(names = "--format", paramLabel = "FORMAT", completionCandidates = FormatNames.class)
   private Format format = Format.ONNX;
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = {
-        "The file to write (default: MODEL-ID-onnx.zip in the current folder).",
-        "If the name ends in .onnx, only the model is written, without the tokenizer and the programs that a model of texts needs."
-      })
+      paramLabel = "FILE")
   private @Nullable Path output;
 
-  @Option(names = "--force", description = "Replace the file if it exists.")
+  @Option(names = "--force")
   private boolean force;
 
   private enum Format {

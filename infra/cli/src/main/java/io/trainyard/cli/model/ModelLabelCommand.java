@@ -10,32 +10,14 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model label}: gives a model a label that only one model can have. */
-@Command(
-    name = "label",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Give a model a label, such as production.",
-      "A label belongs to one model at a time: if another model has it, the label moves. You cannot"
-          + " remove a model that has a label."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard model label last production",
-      "  trainyard model label production previous",
-      "  trainyard predict production seven.png"
-    })
+@Command(name = "label", mixinStandardHelpOptions = true)
 public final class ModelLabelCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(index = "0", paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "reference.model")
   private String model;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      index = "1",
-      paramLabel = "LABEL",
-      description =
-          "Up to 63 characters: a-z, 0-9, '.', '_' and '-', starting with a letter. `last` is not"
-              + " allowed.")
+  @Parameters(index = "1", paramLabel = "LABEL", descriptionKey = "label")
   private String label;
 
   public ModelLabelCommand(CommandContext context) {

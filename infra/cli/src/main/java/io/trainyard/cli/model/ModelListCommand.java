@@ -16,10 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard model list}: lists the trained models. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = "List the trained models, newest first.")
+@Command(name = "list", mixinStandardHelpOptions = true)
 public final class ModelListCommand extends ClusterCommand {
   public ModelListCommand(CommandContext context) {
     super(context);

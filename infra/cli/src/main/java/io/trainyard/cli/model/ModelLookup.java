@@ -16,10 +16,6 @@ import java.util.Optional;
  * of its id, or the id or name of its run.
  */
 public final class ModelLookup {
-  static final String DESCRIPTION =
-      "`last` for the newest model, a label, a model id or its first characters, or the id or name"
-          + " of its run.";
-
   private ModelLookup() {}
 
   static ModelView find(TrainyardClient client, String reference) {

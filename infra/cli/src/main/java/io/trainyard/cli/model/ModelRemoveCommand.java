@@ -7,25 +7,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model rm}: removes a model, but not its run. */
-@Command(
-    name = "rm",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Delete a model, but keep the run that trained it.",
-      "This cannot be undone. The command fails if the model has a label, or if an unfinished run continues"
-          + " from it."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard model rm 9f86d081884c")
+@Command(name = "rm", mixinStandardHelpOptions = true)
 public final class ModelRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      paramLabel = "MODEL",
-      description =
-          "`last` for the newest model, a model id or its first characters, or the id or name of its"
-              + " run.")
+  @Parameters(paramLabel = "MODEL", descriptionKey = "model")
   private String model;
 
   public ModelRemoveCommand(CommandContext context) {

@@ -24,25 +24,13 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model threshold}: shows or stores the threshold of a model with two classes. */
-@Command(
-    name = "threshold",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Show or store the probability from which a model of two classes answers the second one.",
-      "It trades missed items for false alarms. Predictions and the ONNX export use it."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard model threshold last", "  trainyard model threshold production 0.3"})
+@Command(name = "threshold", mixinStandardHelpOptions = true)
 public final class ModelThresholdCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(index = "0", paramLabel = "MODEL", description = ModelLookup.DESCRIPTION)
+  @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "reference.model")
   private String model;
 
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "VALUE",
-      description = "The threshold to store, above 0 and below 1. 0.5 is the same as none.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", descriptionKey = "value")
   private @Nullable Double value;
 
   /**

@@ -10,15 +10,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard model unlabel}: removes a label from its model. */
-@Command(
-    name = "unlabel",
-    mixinStandardHelpOptions = true,
-    description = "Remove a label from its model, but keep the model.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard model unlabel production")
+@Command(name = "unlabel", mixinStandardHelpOptions = true)
 public final class ModelUnlabelCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "LABEL", description = "The label to remove.")
+  @Parameters(paramLabel = "LABEL", descriptionKey = "label")
   private String label;
 
   public ModelUnlabelCommand(CommandContext context) {

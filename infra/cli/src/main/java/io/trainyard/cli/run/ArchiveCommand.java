@@ -8,14 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard archive}: hides runs from the default list, or shows them again. */
-@Command(
-    name = "archive",
-    mixinStandardHelpOptions = true,
-    description = "Hide runs from the list; `trainyard runs --all` still shows them.",
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard archive 3f2a 71c0", "  trainyard archive --undo 3f2a"})
+@Command(name = "archive", mixinStandardHelpOptions = true)
 public final class ArchiveCommand extends MultiRunCommand {
-  @Option(names = "--undo", description = "Show the runs in the list again.")
+  @Option(names = "--undo")
   private boolean undo;
 
   public ArchiveCommand(CommandContext context) {

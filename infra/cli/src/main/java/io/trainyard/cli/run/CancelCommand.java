@@ -6,12 +6,7 @@ import io.trainyard.contract.run.RunView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard cancel}: cancels runs. */
-@Command(
-    name = "cancel",
-    mixinStandardHelpOptions = true,
-    description = "Cancel queued, running or paused runs.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard cancel last")
+@Command(name = "cancel", mixinStandardHelpOptions = true)
 public final class CancelCommand extends MultiRunCommand {
   public CancelCommand(CommandContext context) {
     super(context);

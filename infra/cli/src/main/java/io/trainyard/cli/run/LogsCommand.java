@@ -19,29 +19,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard logs}: shows the log lines of a run, or the live log of the whole cluster. */
-@Command(
-    name = "logs",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Show the log of a run.",
-      "Without a run, show the live log of the whole cluster until you press Ctrl+C."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard logs", "  trainyard logs last --follow"})
+@Command(name = "logs", mixinStandardHelpOptions = true)
 public final class LogsCommand extends JsonLinesCommand {
-  @Parameters(paramLabel = "RUN", arity = "0..1", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", arity = "0..1", descriptionKey = "reference.run")
   private @Nullable String run;
 
-  @Option(
-      names = {"-f", "--follow"},
-      description = "Show all lines, and new ones until the run ends.")
+  @Option(names = {"-f", "--follow"})
   private boolean follow;
 
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      defaultValue = "500",
-      description = "Without --follow, show at most the last N lines (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--limit", paramLabel = "N", defaultValue = "500")
   private int limit;
 
   public LogsCommand(CommandContext context) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** A command that sends the same request for each given run and prints the new states. */
 abstract class MultiRunCommand extends JsonLinesCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", arity = "1..*", description = RunLookup.SEVERAL)
+  @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
   private List<String> runs;
 
   MultiRunCommand(CommandContext context) {

@@ -6,15 +6,7 @@ import io.trainyard.contract.run.RunView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard pause}: pauses runs, which frees their slots. */
-@Command(
-    name = "pause",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Pause runs until you resume them.",
-      "A run that is training saves a checkpoint first. Paused runs do not use a worker."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard pause 3f2a night")
+@Command(name = "pause", mixinStandardHelpOptions = true)
 public final class PauseCommand extends MultiRunCommand {
   public PauseCommand(CommandContext context) {
     super(context);

@@ -14,27 +14,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard report}: saves the report of a run as one HTML file. */
-@Command(
-    name = "report",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Save how good a run's model is, and why it errs, as one HTML file that needs no network.",
-      "The file contains items of the data: the worst mistakes, and those with doubtful labels."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard report last", "  trainyard report 3f2a --output flowers.html"})
+@Command(name = "report", mixinStandardHelpOptions = true)
 public final class ReportCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "The file to write (default: report-RUN.html in the current folder).")
+      paramLabel = "FILE")
   private @Nullable Path output;
 
-  @Option(names = "--force", description = "Replace the file if it exists.")
+  @Option(names = "--force")
   private boolean force;
 
   public ReportCommand(CommandContext context) {

@@ -6,12 +6,7 @@ import io.trainyard.contract.run.RunView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard resume}: queues paused runs again. */
-@Command(
-    name = "resume",
-    mixinStandardHelpOptions = true,
-    description = "Resume paused runs from their newest checkpoints.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard resume 3f2a night")
+@Command(name = "resume", mixinStandardHelpOptions = true)
 public final class ResumeCommand extends MultiRunCommand {
   public ResumeCommand(CommandContext context) {
     super(context);

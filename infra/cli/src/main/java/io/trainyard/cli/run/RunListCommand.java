@@ -28,63 +28,36 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard runs}: lists the runs. */
-@Command(
-    name = "runs",
-    mixinStandardHelpOptions = true,
-    description = "List the runs.",
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard runs",
-      "  trainyard runs --state running --json",
-      "  trainyard runs --tag baseline --model cnn --sort accuracy"
-    })
+@Command(name = "runs", mixinStandardHelpOptions = true)
 public final class RunListCommand extends ClusterCommand {
   private static final int WIDE_TERMINAL = 110;
 
-  @Option(
-      names = "--state",
-      paramLabel = "STATE",
-      completionCandidates = StateNames.class,
-      description = "Show only runs in this state: ${COMPLETION-CANDIDATES}.")
+  @Option(names = "--state", paramLabel = "STATE", completionCandidates = StateNames.class)
   private @Nullable RunState state;
 
-  @Option(
-      names = "--model",
-      paramLabel = "TYPE",
-      completionCandidates = ModelTypeNames.class,
-      description = "Show only runs of this model type: ${COMPLETION-CANDIDATES}.")
+  @Option(names = "--model", paramLabel = "TYPE", completionCandidates = ModelTypeNames.class)
   private @Nullable ModelType model;
 
-  @Option(names = "--tag", paramLabel = "TAG", description = "Show only runs with this tag.")
+  @Option(names = "--tag", paramLabel = "TAG")
   private @Nullable String tag;
 
-  @Option(
-      names = "--search",
-      paramLabel = "TEXT",
-      description = "Show only runs whose id or name contains this text.")
+  @Option(names = "--search", paramLabel = "TEXT")
   private @Nullable String text;
 
-  @Option(names = "--all", description = "Also show archived runs.")
+  @Option(names = "--all")
   private boolean all;
 
-  @Option(
-      names = "--trials",
-      description = "Show the trials of searches, too, instead of one line for each search.")
+  @Option(names = "--trials")
   private boolean trials;
 
   @Option(
       names = "--sort",
       paramLabel = "ORDER",
       defaultValue = "newest",
-      completionCandidates = SortNames.class,
-      description = "The order: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      completionCandidates = SortNames.class)
   private Sort sort = Sort.NEWEST;
 
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      defaultValue = "20",
-      description = "Show at most N runs (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--limit", paramLabel = "N", defaultValue = "20")
   private int limit;
 
   private static final class StateNames extends EnumNames {

@@ -21,14 +21,6 @@ import java.util.stream.Stream;
 public final class RunLookup {
   public static final String LAST = "last";
 
-  /** Describes a parameter that names a run. */
-  public static final String DESCRIPTION =
-      "A run id or its first characters, a name, or `last` for the newest run.";
-
-  /** Describes a parameter that names several runs. */
-  public static final String SEVERAL =
-      "Run ids or their first characters, names, or `last` for the newest run.";
-
   private static final int SEARCH_LIMIT = 500;
   private static final int MAX_LISTED = 5;
 

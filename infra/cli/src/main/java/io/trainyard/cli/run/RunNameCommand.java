@@ -9,15 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard name}: renames a run. */
-@Command(
-    name = "name",
-    mixinStandardHelpOptions = true,
-    description = "Give a run a new name; \"\" removes the name.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard name last \"wide, slow\"")
+@Command(name = "name", mixinStandardHelpOptions = true)
 public final class RunNameCommand extends SingleRunCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(index = "1", paramLabel = "NAME", description = "One line of up to 80 characters.")
+  @Parameters(index = "1", paramLabel = "NAME", descriptionKey = "name")
   private String name;
 
   public RunNameCommand(CommandContext context) {

@@ -11,18 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard note}: shows or replaces the note of a run. */
-@Command(
-    name = "note",
-    mixinStandardHelpOptions = true,
-    description = "Show or replace the note of a run; \"\" removes the note.",
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard note last \"the batch was too small\"", "  trainyard note 3f2a"})
+@Command(name = "note", mixinStandardHelpOptions = true)
 public final class RunNoteCommand extends SingleRunCommand {
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "TEXT",
-      description = "The new note, one or more lines in one argument.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT", descriptionKey = "text")
   private @Nullable String text;
 
   public RunNoteCommand(CommandContext context) {

@@ -9,21 +9,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard priority}: changes the place of a run in the queue. */
-@Command(
-    name = "priority",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Set the priority of a run in the queue.",
-      "Runs with a higher priority start first. Runs with the same priority start in the order of"
-          + " their submission."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard priority 3f2a 10", "  trainyard priority last -5"})
+@Command(name = "priority", mixinStandardHelpOptions = true)
 public final class RunPriorityCommand extends SingleRunCommand {
-  @Parameters(
-      index = "1",
-      paramLabel = "N",
-      description = "A number from -100 to 100; runs have 0 by default.")
+  @Parameters(index = "1", paramLabel = "N", descriptionKey = "n")
   private int priority;
 
   public RunPriorityCommand(CommandContext context) {

@@ -8,20 +8,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard rm}: removes finished runs. */
-@Command(
-    name = "rm",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Delete runs that have ended, with their history and models.",
-      "This cannot be undone. The command fails if the model of a run has a label, or if an unfinished run continues from it."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard rm 3f2a")
+@Command(name = "rm", mixinStandardHelpOptions = true)
 public final class RunRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", arity = "1..*", description = RunLookup.SEVERAL)
+  @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
   private List<String> runs;
 
   public RunRemoveCommand(CommandContext context) {

@@ -16,18 +16,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard show}: shows the details of a run. */
-@Command(
-    name = "show",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Show how good the model of a run is and what to do next, with its settings and attempts.",
-      "An attempt is one execution by one worker. If the worker fails, the run gets another one."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard show last", "  trainyard show 3f2a --json"})
+@Command(name = "show", mixinStandardHelpOptions = true)
 public final class RunShowCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
   public RunShowCommand(CommandContext context) {

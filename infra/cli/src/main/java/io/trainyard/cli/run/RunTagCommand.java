@@ -13,20 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard tag}: adds, removes or lists the tags of a run. */
-@Command(
-    name = "tag",
-    mixinStandardHelpOptions = true,
-    description = "Add tags to a run (TAG or +TAG), remove tags (-TAG), or list them.",
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard tag last +baseline -draft slow", "  trainyard tag 3f2a"})
+@Command(name = "tag", mixinStandardHelpOptions = true)
 public final class RunTagCommand extends SingleRunCommand {
-  @Parameters(
-      index = "1..*",
-      arity = "0..*",
-      paramLabel = "[+|-]TAG",
-      description =
-          "Tags to add or remove, in this order. Without any, the command lists the tags. To remove a"
-              + " tag that starts with h or V, write -- first: `trainyard tag last -- -hard`.")
+  @Parameters(index = "1..*", arity = "0..*", paramLabel = "[+|-]TAG", descriptionKey = "tag")
   private List<String> changes = new ArrayList<>();
 
   public RunTagCommand(CommandContext context) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** A command that sends a request for one run and prints the result. */
 abstract class SingleRunCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(index = "0", paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
   SingleRunCommand(CommandContext context) {

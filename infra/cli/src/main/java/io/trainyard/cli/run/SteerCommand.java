@@ -11,29 +11,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard steer}: changes hyperparameters of a run during its training. */
-@Command(
-    name = "steer",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Change the learning rate or the number of epochs of a run that has not ended.",
-      "`trainyard show` lists the iteration after which each change took effect."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard steer last --learning-rate 0.0002", "  trainyard steer 3f2a --epochs 8"})
+@Command(name = "steer", mixinStandardHelpOptions = true)
 public final class SteerCommand extends SingleRunCommand {
-  @Option(
-      names = "--learning-rate",
-      paramLabel = "RATE",
-      description = "The learning rate from the next iteration on.")
+  @Option(names = "--learning-rate", paramLabel = "RATE")
   private @Nullable Double learningRate;
 
-  @Option(
-      names = "--epochs",
-      paramLabel = "N",
-      description = {
-        "The total number of epochs, at least those that have begun.",
-        "The run always finishes its current epoch."
-      })
+  @Option(names = "--epochs", paramLabel = "N")
   private @Nullable Integer epochs;
 
   public SteerCommand(CommandContext context) {

@@ -6,12 +6,7 @@ import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard search cancel}: ends a search. */
-@Command(
-    name = "cancel",
-    mixinStandardHelpOptions = true,
-    description = "Cancel a search and all of its trials that have not ended.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard search cancel last")
+@Command(name = "cancel", mixinStandardHelpOptions = true)
 public final class SearchCancelCommand extends SearchControlCommand {
   public SearchCancelCommand(CommandContext context) {
     super(context);

@@ -23,43 +23,16 @@ import picocli.CommandLine.Option;
  * {@code trainyard search}: searches for good hyperparameters, and groups the commands for
  * searches.
  */
-@Command(
-    name = "search",
-    mixinStandardHelpOptions = true,
-    customSynopsis = {
-      "trainyard search [TYPE] --set KEY=VALUES [--set KEY=VALUES]... [OPTIONS]",
-      "       trainyard search COMMAND"
-    },
-    description = {
-      "Search for the hyperparameters with the best validation score.",
-      "A search submits runs with different hyperparameters. These trials use all free workers. Other"
-          + " runs go first. Ctrl+C ends this display only; the search continues.",
-      "At the end, the best model gets the label best-NAME if the search has a name.",
-      "The trials have the defaults below, but `--epochs` is at least 9 by default. The seed also"
-          + " determines which values the search tries."
-    },
-    commandListHeading = "%nCommands:%n",
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard search cnn --set learning-rate=0.0001..0.01 --set dropout=0,0.2,0.5",
-      "  trainyard search mlp --dataset titanic --set units=64,32/128 --method grid",
-      "  trainyard search cnn --set learning-rate=0.0001..0.01 --minutes 60 --detach",
-      "  trainyard search --dataset photos --set learning-rate=0.0003..0.03",
-      "  trainyard search show last"
-    })
+@Command(name = "search", mixinStandardHelpOptions = true)
 public final class SearchCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @Mixin private final SearchOptions options = new SearchOptions();
 
-  @Option(
-      names = "--detach",
-      description = "Exit as soon as the cluster has accepted the search, instead of following it.")
+  @Option(names = "--detach")
   private boolean detach;
 
-  @Option(
-      names = "--json",
-      description = "Print JSON, one object per line, for each change of a trial.")
+  @Option(names = "--json")
   private boolean json;
 
   private SearchCommand(CommandContext context) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** A command that sends a request for a search and prints its new state. */
 abstract class SearchControlCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
+  @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
   private String search;
 
   SearchControlCommand(CommandContext context) {

@@ -14,10 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard search list}: lists the searches. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = "List the searches, newest first.")
+@Command(name = "list", mixinStandardHelpOptions = true)
 public final class SearchListCommand extends ClusterCommand {
   public SearchListCommand(CommandContext context) {
     super(context);

@@ -8,9 +8,6 @@ import io.trainyard.contract.search.SearchView;
 
 /** Finds the search that a user names. */
 final class SearchLookup {
-  static final String DESCRIPTION =
-      "A search id or its first characters, a name, or `last` for the newest search.";
-
   private SearchLookup() {}
 
   /** The search with its trials. */

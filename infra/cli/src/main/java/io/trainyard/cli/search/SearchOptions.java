@@ -27,62 +27,34 @@ final class SearchOptions {
       arity = "0..1",
       paramLabel = "TYPE",
       completionCandidates = ModelTypeNames.class,
-      description =
-          "The model type:%n${bundle:types}%nWithout it, the cluster chooses one for --dataset.")
+      descriptionKey = "search-options.type-argument")
   private @Nullable String model;
 
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUES",
-      description =
-          "A hyperparameter to vary, with a range (learning-rate=0.0001..0.01) or several values"
-              + " (dropout=0,0.2,0.5). A slash separates lists (units=64,32/128). You can repeat"
-              + " this option.")
+  @Option(names = "--set", paramLabel = "KEY=VALUES", descriptionKey = "search-options.set")
   private List<String> varied = List.of();
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      description = "The number of trials (default: 20; for a grid, all combinations).")
+  @Option(names = "--runs", paramLabel = "N", descriptionKey = "search-options.runs")
   private @Nullable Integer runs;
 
-  @Option(
-      names = "--minutes",
-      paramLabel = "N",
-      description =
-          "After this time, start no more trials and end the running ones after their current epoch"
-              + " (default: no limit).")
+  @Option(names = "--minutes", paramLabel = "N", descriptionKey = "search-options.minutes")
   private @Nullable Integer minutes;
 
   @Option(
       names = "--method",
       paramLabel = "asha|random|grid",
-      description =
-          "How to choose the trials: asha tries random values and stops the worse trials early,"
-              + " random lets all of them finish, and grid tries all combinations (default: asha).")
+      descriptionKey = "search-options.method")
   private @Nullable SearchMethod method;
 
-  @Option(
-      names = "--dataset",
-      paramLabel = "DATASET",
-      description =
-          "The dataset to train on (default: mnist, which is stored when it is first used).")
+  @Option(names = "--dataset", paramLabel = "DATASET", descriptionKey = "search-options.dataset")
   private @Nullable String dataset;
 
   @Option(names = "--name", paramLabel = "NAME", description = "A name for the search.")
   private @Nullable String name;
 
-  @Option(
-      names = "--tags",
-      paramLabel = "TAG",
-      split = ",",
-      description = "Tags for all trials, by which you can filter runs.")
+  @Option(names = "--tags", paramLabel = "TAG", split = ",", descriptionKey = "search-options.tags")
   private @Nullable List<String> tags;
 
-  @Option(
-      names = "--workers",
-      paramLabel = "N",
-      description = "The number of workers that train a trial together (default: 1).")
+  @Option(names = "--workers", paramLabel = "N", descriptionKey = "search-options.workers")
   private @Nullable Integer workers;
 
   private final HyperparameterOptions hyperparameters = new HyperparameterOptions();

@@ -6,12 +6,7 @@ import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard search pause}: frees the workers of a search for a while. */
-@Command(
-    name = "pause",
-    mixinStandardHelpOptions = true,
-    description = "Pause a search and its trials until you resume it.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard search pause last")
+@Command(name = "pause", mixinStandardHelpOptions = true)
 public final class SearchPauseCommand extends SearchControlCommand {
   public SearchPauseCommand(CommandContext context) {
     super(context);

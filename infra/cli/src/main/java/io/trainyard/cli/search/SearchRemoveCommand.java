@@ -8,20 +8,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard search rm}: removes a search that has ended. */
-@Command(
-    name = "rm",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Delete a search that has ended, and its trials with their models.",
-      "This cannot be undone. Trials whose model has a label stay as ordinary runs."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard search rm last")
+@Command(name = "rm", mixinStandardHelpOptions = true)
 public final class SearchRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
+  @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
   private String search;
 
   public SearchRemoveCommand(CommandContext context) {

@@ -6,12 +6,7 @@ import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard search resume}: continues a paused search. */
-@Command(
-    name = "resume",
-    mixinStandardHelpOptions = true,
-    description = "Resume a paused search.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard search resume last")
+@Command(name = "resume", mixinStandardHelpOptions = true)
 public final class SearchResumeCommand extends SearchControlCommand {
   public SearchResumeCommand(CommandContext context) {
     super(context);

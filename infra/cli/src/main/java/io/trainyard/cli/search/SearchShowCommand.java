@@ -17,17 +17,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard search show}: shows a search and its trials. */
-@Command(
-    name = "show",
-    mixinStandardHelpOptions = true,
-    description = "Show a search and its trials, with the best validation score first.",
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard search show last", "  trainyard search show flowers --json"})
+@Command(name = "show", mixinStandardHelpOptions = true)
 public final class SearchShowCommand extends ClusterCommand {
   private static final int LABEL_WIDTH = 11;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "SEARCH", description = SearchLookup.DESCRIPTION)
+  @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search")
   private String search;
 
   public SearchShowCommand(CommandContext context) {

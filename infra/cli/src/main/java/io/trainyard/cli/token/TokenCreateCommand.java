@@ -17,25 +17,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard token create}: prints only the secret on standard output, for scripts. */
-@Command(
-    name = "create",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Create a token that can only predict, and print it.",
-      "The cluster stores only its hash, so it cannot be printed again."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard token create \"web shop\" --label production")
+@Command(name = "create", mixinStandardHelpOptions = true)
 public final class TokenCreateCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "NAME", description = "Who or what uses the token.")
+  @Parameters(paramLabel = "NAME", descriptionKey = "name")
   private String name;
 
-  @Option(
-      names = "--label",
-      paramLabel = "LABEL",
-      description =
-          "Allow only the model that has this label at the time of a request (default: all models).")
+  @Option(names = "--label", paramLabel = "LABEL")
   private @Nullable String label;
 
   public TokenCreateCommand(CommandContext context) {

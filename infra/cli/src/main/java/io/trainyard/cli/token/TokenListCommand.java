@@ -11,10 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard token list}: lists the predict tokens. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = "List the tokens that can only predict, newest first.")
+@Command(name = "list", mixinStandardHelpOptions = true)
 public final class TokenListCommand extends ClusterCommand {
   public TokenListCommand(CommandContext context) {
     super(context);

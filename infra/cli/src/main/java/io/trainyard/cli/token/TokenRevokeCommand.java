@@ -8,17 +8,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard token revoke}: ends a predict token. */
-@Command(
-    name = "revoke",
-    mixinStandardHelpOptions = true,
-    description = "Revoke a token that can only predict. This cannot be undone.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard token revoke \"web shop\"")
+@Command(name = "revoke", mixinStandardHelpOptions = true)
 public final class TokenRevokeCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "ID|NAME", description = "As `trainyard token list` shows it.")
+  @Parameters(paramLabel = "ID|NAME", descriptionKey = "id-name")
   private String token;
 
   public TokenRevokeCommand(CommandContext context) {

@@ -12,30 +12,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard clone}: trains with the settings of a run and some changes. */
-@Command(
-    name = "clone",
-    mixinStandardHelpOptions = true,
-    description = "Create a run with the settings of another run, and change some of them.",
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard clone last --set learning-rate=0.0005 --set seed=7",
-      "  trainyard clone 3f2a --set model=lstm --set tags=slow,baseline --detach"
-    })
+@Command(name = "clone", mixinStandardHelpOptions = true)
 public final class CloneCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = {
-        "A setting of the new run: model, dataset, workers, name, priority, tags (A,B), or a"
-            + " hyperparameter as in `trainyard train --help`, such as dropout=0.2. You can repeat"
-            + " this option."
-      })
+  @Option(names = "--set", paramLabel = "KEY=VALUE")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   @Mixin private final FollowOptions how = new FollowOptions();

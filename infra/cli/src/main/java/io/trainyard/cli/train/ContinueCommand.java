@@ -13,39 +13,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard continue}: trains the model of a finished run for more epochs. */
-@Command(
-    name = "continue",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Create a run that continues the training of an ended run for more epochs.",
-      "It starts from the last network of the ended run, or from its newest checkpoint if that run"
-          + " did not succeed."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard continue last --epochs 3",
-      "  trainyard continue last --epochs 10 --from best"
-    })
+@Command(name = "continue", mixinStandardHelpOptions = true)
 public final class ContinueCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
-  @Option(
-      names = "--epochs",
-      paramLabel = "N",
-      required = true,
-      description = "The number of additional epochs.")
+  @Option(names = "--epochs", paramLabel = "N", required = true)
   private int epochs;
 
-  @Option(
-      names = "--from",
-      paramLabel = "last|best",
-      description =
-          "The network to start from: last, or best for the epoch with the best validation score"
-              + " (default: last).")
+  @Option(names = "--from", paramLabel = "last|best")
   private @Nullable String from;
 
   @Mixin private final FollowOptions how = new FollowOptions();

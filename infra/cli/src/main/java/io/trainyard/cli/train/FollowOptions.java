@@ -4,12 +4,10 @@ import picocli.CommandLine.Option;
 
 /** The options of all commands that submit a run. */
 final class FollowOptions {
-  @Option(
-      names = "--detach",
-      description = "Exit as soon as the cluster has accepted the run, instead of following it.")
+  @Option(names = "--detach", descriptionKey = "follow-options.detach")
   private boolean detach;
 
-  @Option(names = "--json", description = "Print JSON, one object per line, for each event.")
+  @Option(names = "--json", descriptionKey = "follow-options.json")
   private boolean json;
 
   boolean detach() {

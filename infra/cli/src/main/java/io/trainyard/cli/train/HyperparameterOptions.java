@@ -6,12 +6,10 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.Switch;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.ListResourceBundle;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -33,15 +31,8 @@ public final class HyperparameterOptions {
         .forEach(hyperparameter -> options.put(hyperparameter, option(hyperparameter)));
   }
 
-  /** Adds the options to the one command that has them, and the text {@code types}. */
+  /** Adds the options to the one command that has them. */
   public void addTo(CommandSpec command) {
-    command.resourceBundle(
-        new ListResourceBundle() {
-          @Override
-          protected Object[][] getContents() {
-            return new Object[][] {{"types", ModelType.overview(Locale.ROOT)}};
-          }
-        });
     Arrays.stream(Group.values())
         .map(this::section)
         .filter(section -> !section.args().isEmpty())

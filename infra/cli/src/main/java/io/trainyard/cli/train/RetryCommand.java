@@ -8,17 +8,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard retry}: trains again with the settings of a finished run. */
-@Command(
-    name = "retry",
-    mixinStandardHelpOptions = true,
-    description = "Train again with the settings of a run that has ended.",
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard retry last")
+@Command(name = "retry", mixinStandardHelpOptions = true)
 public final class RetryCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "RUN", description = RunLookup.DESCRIPTION)
+  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run;
 
   @Mixin private final FollowOptions how = new FollowOptions();

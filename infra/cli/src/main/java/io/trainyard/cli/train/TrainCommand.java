@@ -17,32 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code trainyard train}: trains a model; starts the cluster and stores the data if necessary. */
-@Command(
-    name = "train",
-    mixinStandardHelpOptions = true,
-    customSynopsis = {
-      "trainyard train [TYPE] FILE|FOLDER [OPTIONS]",
-      "       trainyard train [TYPE] --dataset DATASET [OPTIONS]",
-      "       trainyard train TYPE [OPTIONS]"
-    },
-    description = {
-      "Train a model and show its progress.",
-      "Without a model type, the cluster chooses one for the data, with a pretrained encoder for photos and texts, and says why.",
-      "The command starts the cluster if necessary. Ctrl+C ends this display only; the run"
-          + " continues.",
-      "The defaults below suit MNIST. For other datasets and for encoders, the cluster adapts them."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard train photos/",
-      "  trainyard train reviews.csv --label stars",
-      "  trainyard train --dataset photos --encoder resnet18",
-      "  trainyard train cnn",
-      "  trainyard train mlp --epochs 5 --learning-rate 0.0005 --tags mlp,slow",
-      "  trainyard train cnn drawings/ --epochs 30 --patience 5 --dropout 0.2",
-      "  trainyard train lstm --name baseline --detach",
-      "  trainyard train cnn --json | tail -1"
-    })
+@Command(name = "train", mixinStandardHelpOptions = true)
 public final class TrainCommand implements Callable<Integer> {
   private final CommandContext context;
 

@@ -23,30 +23,20 @@ final class TrainOptions {
       arity = "0..1",
       paramLabel = "TYPE",
       completionCandidates = ModelTypeNames.class,
-      description = "The model type:%n${bundle:types}%nWithout it, the cluster chooses.")
+      descriptionKey = "train-options.type-argument")
   private @Nullable String first;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "FILE|FOLDER",
-      description =
-          "A table, or a folder or zip file of pictures or texts, to add as with `trainyard dataset add` and to train on.")
+      descriptionKey = "train-options.file-folder-argument")
   private @Nullable String second;
 
-  @Option(
-      names = "--dataset",
-      paramLabel = "DATASET",
-      description =
-          "The dataset to train on (default: mnist, which is stored when it is first used). With a file or folder, its name (default: that of the file or folder).")
+  @Option(names = "--dataset", paramLabel = "DATASET", descriptionKey = "train-options.dataset")
   private @Nullable String dataset;
 
-  @Option(
-      names = "--workers",
-      paramLabel = "N",
-      description =
-          "The number of workers that train the run together (default: all free workers, which can"
-              + " change during the run). The largest networks use at most four.")
+  @Option(names = "--workers", paramLabel = "N", descriptionKey = "train-options.workers")
   private @Nullable Integer workers;
 
   @Option(names = "--name", paramLabel = "NAME", description = "A name for the run.")
@@ -59,10 +49,7 @@ final class TrainOptions {
       description = "Tags by which you can filter runs.")
   private @Nullable List<String> tags;
 
-  @Option(
-      names = "--priority",
-      paramLabel = "N",
-      description = "From -100 to 100; runs with a higher priority start first (default: 0).")
+  @Option(names = "--priority", paramLabel = "N", descriptionKey = "train-options.priority")
   private @Nullable Integer priority;
 
   private final HyperparameterOptions hyperparameters = new HyperparameterOptions();

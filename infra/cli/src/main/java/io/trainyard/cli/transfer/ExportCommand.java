@@ -6,7 +6,6 @@ import io.trainyard.cli.NewFileCheck;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.UsageException;
-import io.trainyard.cli.dataset.DatasetCommand;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.text.QuantityFormat;
@@ -24,52 +23,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard export}: writes a file that another cluster can import. */
-@Command(
-    name = "export",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Export runs, models and datasets to a zip file.",
-      "Use `trainyard import` to load the file into another cluster. Give at least one RUN, --model"
-          + " or --dataset. A run is exported with its history and model. You can export only runs"
-          + " that have ended."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard export last",
-      "  trainyard export baseline faster --with-datasets -o two-runs.zip",
-      "  trainyard export --model production -o production.zip",
-      "  trainyard export --dataset signs -o signs.zip"
-    })
+@Command(name = "export", mixinStandardHelpOptions = true)
 public final class ExportCommand extends ClusterCommand {
   private static final Path USUAL = Path.of("trainyard-export.zip");
 
-  @Parameters(paramLabel = "RUN", arity = "0..*", description = RunLookup.SEVERAL)
+  @Parameters(paramLabel = "RUN", arity = "0..*", descriptionKey = "reference.runs")
   private List<String> runs = List.of();
 
-  @Option(
-      names = "--model",
-      paramLabel = "MODEL",
-      description =
-          "`last` for the newest model, a label, or a model id or its first characters. Its run is"
-              + " exported, too. You can repeat this option.")
+  @Option(names = "--model", paramLabel = "MODEL")
   private List<String> models = List.of();
 
-  @Option(
-      names = "--dataset",
-      paramLabel = "DATASET",
-      description = DatasetCommand.REFERENCE + " You can repeat this option.")
+  @Option(names = "--dataset", paramLabel = "DATASET")
   private List<String> datasets = List.of();
 
-  @Option(names = "--with-datasets", description = "Also export the datasets of the runs.")
+  @Option(names = "--with-datasets")
   private boolean withDatasets;
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description = "The file to write (default: trainyard-export.zip in the current folder).")
+      paramLabel = "FILE")
   private @Nullable Path output;
 
-  @Option(names = "--force", description = "Replace the file if it exists.")
+  @Option(names = "--force")
   private boolean force;
 
   public ExportCommand(CommandContext context) {

@@ -16,19 +16,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard import}: imports a file that {@code trainyard export} has written. */
-@Command(
-    name = "import",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Import runs, models and datasets from a file that `trainyard export` wrote.",
-      "The whole file is checked before anything is stored. Existing runs and datasets do not"
-          + " change, so you can import the same file again."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard import two-runs.zip")
+@Command(name = "import", mixinStandardHelpOptions = true)
 public final class ImportCommand extends ClusterCommand {
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "FILE", description = "The zip file.")
+  @Parameters(paramLabel = "FILE", descriptionKey = "file")
   private Path file;
 
   public ImportCommand(CommandContext context) {

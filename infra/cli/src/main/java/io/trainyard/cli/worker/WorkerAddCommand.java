@@ -13,27 +13,15 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard worker add}: starts more workers in the running local cluster. */
-@Command(
-    name = "add",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Add workers to the running local cluster.",
-      "After `trainyard down`, the next `trainyard up` starts the default number of workers again,"
-          + " or the number given with --workers."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard worker add --count 2")
+@Command(name = "add", mixinStandardHelpOptions = true)
 public final class WorkerAddCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;
 
-  @Option(
-      names = "--count",
-      paramLabel = "N",
-      description = "The number of new workers (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--count", paramLabel = "N")
   private int count = 1;
 
-  @Option(names = "--detach", description = "Exit without waiting until the workers are ready.")
+  @Option(names = "--detach")
   private boolean detach;
 
   public WorkerAddCommand(Console console, ChosenCluster cluster) {

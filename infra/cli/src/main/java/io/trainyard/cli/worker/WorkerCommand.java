@@ -9,10 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code trainyard worker}: groups the commands for workers; shows its help on its own. */
-@Command(
-    name = "worker",
-    mixinStandardHelpOptions = true,
-    description = "List, add and remove workers.")
+@Command(name = "worker", mixinStandardHelpOptions = true)
 public final class WorkerCommand extends CommandGroup {
   public static CommandLine with(Console console, ChosenCluster cluster, CommandContext context) {
     return new CommandLine(new WorkerCommand())

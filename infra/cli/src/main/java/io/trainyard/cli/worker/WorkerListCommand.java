@@ -16,13 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /** {@code trainyard worker list}: lists the workers that the master knows. */
-@Command(
-    name = "list",
-    mixinStandardHelpOptions = true,
-    description = {
-      "List the workers with their states, free slots and runs.",
-      "A slot is room for one run."
-    })
+@Command(name = "list", mixinStandardHelpOptions = true)
 public final class WorkerListCommand extends ClusterCommand {
   public WorkerListCommand(CommandContext context) {
     super(context);

@@ -9,25 +9,13 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard worker remove}: stops a worker of the running local cluster. */
-@Command(
-    name = "remove",
-    aliases = "rm",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Remove a worker from the running local cluster.",
-      "The worker first saves a checkpoint of its run, and another worker continues the run. You"
-          + " cannot remove the last worker."
-    },
-    footerHeading = "%nExample:%n",
-    footer = "  trainyard worker remove worker-3")
+@Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true)
 public final class WorkerRemoveCommand implements Callable<Integer> {
   private final Console console;
   private final ChosenCluster cluster;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      paramLabel = "WORKER",
-      description = "The name of the worker; see `trainyard worker list`.")
+  @Parameters(paramLabel = "WORKER", descriptionKey = "worker")
   private String worker;
 
   public WorkerRemoveCommand(Console console, ChosenCluster cluster) {

@@ -18,63 +18,24 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
-    description = {
-      "Measure the performance of the cluster.",
-      "It measures how fast the cluster stores and reads a dataset, starts runs, delivers live"
-          + " metrics and trains models. It starts the cluster if necessary. Ctrl+C cancels the runs"
-          + " that it submitted."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard bench",
-      "  trainyard bench --models mlp,cnn --quick",
-      "  trainyard bench --json > figures.json",
-      "  trainyard bench --charts",
-      "  trainyard bench --serve",
-      "  ./trainyard bench --peer"
-    })
+    resourceBundle = "io.trainyard.tools.help")
 public final class BenchCommand extends ClusterCommand {
-  @Option(
-      names = "--models",
-      paramLabel = "TYPE",
-      split = ",",
-      defaultValue = "mlp,cnn,lstm",
-      description = "The model types to train (default: mlp,cnn,lstm).")
+  @Option(names = "--models", paramLabel = "TYPE", split = ",", defaultValue = "mlp,cnn,lstm")
   private List<String> models = List.of();
 
-  @Option(
-      names = "--quick",
-      description = "Measure briefly: train each model for one epoch only, or predict fewer rows.")
+  @Option(names = "--quick")
   private boolean quick;
 
-  @Option(
-      names = "--dataset",
-      paramLabel = "DATASET",
-      description =
-          "The dataset to train on (default: mnist, which is stored when it is first used).")
+  @Option(names = "--dataset", paramLabel = "DATASET")
   private String dataset = TaskRequest.DEFAULT_DATASET;
 
-  @Option(
-      names = "--charts",
-      description =
-          "Measure the control center instead: its charts with a million points and five live"
-              + " curves, and its table with 5,000 runs. This needs no cluster and no display.")
+  @Option(names = "--charts")
   private boolean charts;
 
-  @Option(
-      names = "--peer",
-      description =
-          "Compare with PyTorch instead: Trainyard with one and with all workers, and PyTorch with"
-              + " one and with several threads, take turns training the same networks on MNIST. This"
-              + " needs a clone of Trainyard's repository and Python 3.10 or later. The first time, it"
-              + " downloads PyTorch (2.8 GB on Linux), unless TRAINYARD_PYTHON names a Python that"
-              + " has it.")
+  @Option(names = "--peer")
   private boolean peer;
 
-  @Option(
-      names = "--serve",
-      description =
-          "Measure predictions instead: single rows and a file of a million rows, with the default model of a generated table. The dataset and the run bench-serve stay for the next time.")
+  @Option(names = "--serve")
   private boolean serve;
 
   public BenchCommand(CommandContext context) {

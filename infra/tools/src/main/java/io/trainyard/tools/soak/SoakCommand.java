@@ -15,70 +15,31 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard soak}: tests a separate cluster with load and random faults. */
-@Command(
-    name = "soak",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Test Trainyard under load and with random faults.",
-      "The soak starts a separate local cluster, as `trainyard up --full` does. It submits, steers,"
-          + " cancels and deletes runs, and kills, stops or freezes a random process of this cluster"
-          + " every minute. At the end, it checks that nothing was lost, and shows how much memory"
-          + " and disk space the cluster used.",
-      "The soak does not affect your own cluster. Ctrl+C ends the soak and stops its cluster."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {"  trainyard soak --minutes 30", "  trainyard soak --minutes 30 --seed 7 --json"})
+@Command(name = "soak", mixinStandardHelpOptions = true, resourceBundle = "io.trainyard.tools.help")
 public final class SoakCommand implements Callable<Integer> {
   private static final int MAX_MINUTES = 7 * 24 * 60;
 
   private final Console console;
 
-  @Option(
-      names = "--minutes",
-      paramLabel = "N",
-      required = true,
-      description =
-          "How many minutes the load and faults last; the final checks take a few minutes more.")
+  @Option(names = "--minutes", paramLabel = "N", required = true)
   private int minutes;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "S",
-      description =
-          "The random seed (default: a new one, which is printed). The seed of an earlier soak"
-              + " repeats its faults.")
+  @Option(names = "--seed", paramLabel = "S")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--fault-interval",
-      paramLabel = "MINUTES",
-      defaultValue = "1",
-      description =
-          "How long to wait between two faults (default: ${DEFAULT-VALUE}). With 10, processes"
-              + " run long enough to show whether their memory grows.")
+  @Option(names = "--fault-interval", paramLabel = "MINUTES", defaultValue = "1")
   private int faultInterval;
 
-  @Option(
-      names = "--home",
-      paramLabel = "DIR",
-      description =
-          "The folder of the cluster (default: a temporary folder, which is deleted after a"
-              + " successful soak).")
+  @Option(names = "--home", paramLabel = "DIR")
   private @Nullable Path home;
 
-  @Option(
-      names = "--ending",
-      paramLabel = "MINUTES",
-      defaultValue = "20",
-      description =
-          "How long to wait after the last fault for the end of all runs (default:"
-              + " ${DEFAULT-VALUE}).")
+  @Option(names = "--ending", paramLabel = "MINUTES", defaultValue = "20")
   private int ending;
 
-  @Option(names = "--keep", description = "Keep the temporary folder with its data and logs.")
+  @Option(names = "--keep")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json")
   private boolean json;
 
   public SoakCommand(Console console) {
