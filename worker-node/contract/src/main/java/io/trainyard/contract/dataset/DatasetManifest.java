@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     manifests
  * @param groups null if each item stands alone
  * @param origins null for IDX files and in older manifests
+ * @param labelFloats how many 64-bit floats a label has in a chunk; null if it has two bytes, as
+ *     classes and the numbers of older datasets do
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetManifest(
@@ -39,7 +41,8 @@ public record DatasetManifest(
     DatasetSplit test,
     @Nullable Preparation preparation,
     @Nullable StoredGroups groups,
-    @Nullable StoredOrigins origins) {
+    @Nullable StoredOrigins origins,
+    @Nullable Integer labelFloats) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
 
@@ -50,6 +53,38 @@ public record DatasetManifest(
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
     features = features == null ? null : List.copyOf(features);
+  }
+
+  /** Creates a manifest whose labels have two bytes. */
+  public DatasetManifest(
+      String kind,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      boolean synthetic,
+      @Nullable NumberFormat numbers,
+      @Nullable List<Feature> features,
+      DatasetSplit training,
+      DatasetSplit validation,
+      DatasetSplit test,
+      @Nullable Preparation preparation,
+      @Nullable StoredGroups groups,
+      @Nullable StoredOrigins origins) {
+    this(
+        kind,
+        itemShape,
+        classes,
+        labels,
+        synthetic,
+        numbers,
+        features,
+        training,
+        validation,
+        test,
+        preparation,
+        groups,
+        origins,
+        null);
   }
 
   /** Creates a manifest without groups and origins. */
@@ -165,7 +200,7 @@ public record DatasetManifest(
     return training.chunks().size() + validation.chunks().size() + test.chunks().size();
   }
 
-  /** The labels in its chunks are below this number. */
+  /** Labels that are stored in two bytes are below this number. */
   public int labelLimit() {
     return NumberLabel.limit(classes, preparation);
   }

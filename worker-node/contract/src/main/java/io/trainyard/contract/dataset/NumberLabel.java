@@ -6,12 +6,12 @@ import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A label that is a number. It has three forms: the value in its own unit, the level that a chunk
- * stores in the two bytes of a class, and the target that a network learns. StrictMath gives the
- * same bits on every computer.
+ * A label that is a number. It has two forms: the value in its own unit, and the target that a
+ * network learns. Datasets without {@link DatasetManifest#labelFloats} store a third, the level.
+ * StrictMath gives the same bits on every computer.
  *
  * @param median of the training split
- * @param levels how values are stored
+ * @param levels the range of the values, and how older datasets store them
  * @param targets how values are learned
  */
 public record NumberLabel(double median, Levels levels, Targets targets) {
@@ -19,6 +19,8 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
 
   /** Larger values count as missing, so that their squares can be added up. */
   public static final double MAX_VALUE = 1e30;
+
+  private static final int WRITTEN_DIGITS = 12;
 
   public NumberLabel {
     require(levels != null && targets != null && Math.abs(median) <= MAX_VALUE);
@@ -29,9 +31,19 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
     return preparation == null ? null : preparation.numberLabel();
   }
 
-  /** The labels in the chunks of a dataset are below this number. */
+  /** Labels that are stored in two bytes are below this number. */
   public static int limit(int classes, @Nullable Preparation preparation) {
     return of(preparation) == null ? classes : LEVELS;
+  }
+
+  /** A value as the user wrote it; that of a level without the digits that a level lacks. */
+  public String textOf(double value) {
+    BigDecimal exact = BigDecimal.valueOf(value).stripTrailingZeros();
+    int level = levels.levelOf(value);
+    // A level has all digits of a double, and a value that people write almost never hits one.
+    return exact.precision() > WRITTEN_DIGITS && levels.valueOf(level) == value
+        ? levels.textOf(level)
+        : exact.toPlainString();
   }
 
   private static void require(boolean holds) {

@@ -10,7 +10,8 @@ public final class Batch {
   private final int capacity;
   private final int[] featureOrder;
   private final float[] features;
-  private final int[] labels;
+  private double[] labels;
+  private int labelValues = 1;
   private @Nullable PictureAugmenter augmenter;
   private int limit;
   private int items;
@@ -21,7 +22,7 @@ public final class Batch {
     this.limit = capacity;
     this.featureOrder = featureOrder.clone();
     this.features = new float[Math.multiplyExact(capacity, featureOrder.length)];
-    this.labels = new int[capacity];
+    this.labels = new double[capacity];
   }
 
   public void clear() {
@@ -52,8 +53,18 @@ public final class Batch {
     } else {
       augmenter.copyItem(chunk, index, featureOrder, features, offset);
     }
-    labels[items] = chunk.label(index);
+    addLabel(chunk, index);
     items++;
+  }
+
+  private void addLabel(Chunk chunk, int index) {
+    if (chunk.labelValues() != labelValues) {
+      labelValues = chunk.labelValues();
+      labels = new double[Math.multiplyExact(capacity, labelValues)];
+    }
+    for (int value = 0; value < labelValues; value++) {
+      labels[items * labelValues + value] = chunk.labelValue(index, value);
+    }
   }
 
   /** Adds an item of unsigned bytes, with label 0. */
@@ -89,8 +100,13 @@ public final class Batch {
     return features;
   }
 
-  /** The live array; only the first {@link #items()} count. */
-  public int[] labels() {
+  /** The live array of the labels' values, item by item; only the first {@link #items()} count. */
+  public double[] labels() {
     return labels;
+  }
+
+  /** The class of an item whose label is one. */
+  public int classOf(int item) {
+    return (int) labels[item];
   }
 }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A validated raw chunk: whole items, each a two-byte label followed by its numbers and its texts.
+ * A validated raw chunk: whole items, each a label followed by its numbers and its texts.
  * Thread-safe as long as nobody changes the array, which is not copied.
  */
 public final class Chunk {
@@ -19,18 +19,22 @@ public final class Chunk {
   }
 
   private final byte[] raw;
+  private final ByteBuffer buffer;
+  private final LabelCodec labels;
   private final NumberFormat format;
   private final int itemBytes;
   private final TextSlots texts;
   private final int recordBytes;
   private final int items;
 
-  Chunk(byte[] raw, NumberFormat format, int itemSize, TextSlots texts) {
+  Chunk(byte[] raw, LabelCodec labels, NumberFormat format, int itemSize, TextSlots texts) {
     this.raw = raw;
+    this.buffer = ByteBuffer.wrap(raw);
+    this.labels = labels;
     this.format = format;
     this.itemBytes = itemSize * format.bytes();
     this.texts = texts;
-    this.recordBytes = ChunkSize.LABEL_BYTES + itemBytes + texts.bytes();
+    this.recordBytes = labels.bytes() + itemBytes + texts.bytes();
     this.items = raw.length / recordBytes;
   }
 
@@ -38,15 +42,30 @@ public final class Chunk {
     return items;
   }
 
+  /** The class of an item; 0 if its label is a number. */
   public int label(int index) {
-    int at = start(index);
-    return (raw[at] & 0xFF) << 8 | (raw[at + 1] & 0xFF);
+    return labels.classOf(labelValue(index, 0));
+  }
+
+  /** How many values each label has. */
+  public int labelValues() {
+    return labels.values();
+  }
+
+  /** One value of an item's label: its class, or a number. */
+  public double labelValue(int index, int value) {
+    return labels.read(buffer, start(index), value);
+  }
+
+  /** Writes the bytes of an item's label, for a chunk with the same labels. */
+  public void copyLabel(int index, ByteBuffer into) {
+    into.put(raw, start(index), labels.bytes());
   }
 
   /** Returns a copy of the bytes of an item's numbers. */
   public ByteBuffer item(int index) {
     byte[] copy = new byte[itemBytes];
-    System.arraycopy(raw, start(index) + ChunkSize.LABEL_BYTES, copy, 0, itemBytes);
+    System.arraycopy(raw, start(index) + labels.bytes(), copy, 0, itemBytes);
     return ByteBuffer.wrap(copy);
   }
 
@@ -63,7 +82,7 @@ public final class Chunk {
 
   /** The texts of an item, one for each text column of a table. */
   public List<String> texts(int index) {
-    return texts.read(raw, start(index) + ChunkSize.LABEL_BYTES + itemBytes);
+    return texts.read(raw, start(index) + labels.bytes() + itemBytes);
   }
 
   /** The live array. */
@@ -73,7 +92,7 @@ public final class Chunk {
 
   /** A chunk of the same layout with one item, which its owner fills through {@link #raw}. */
   Chunk bufferForOneItem() {
-    return new Chunk(new byte[recordBytes], format, itemBytes / format.bytes(), texts);
+    return new Chunk(new byte[recordBytes], labels, format, itemBytes / format.bytes(), texts);
   }
 
   /**
@@ -82,7 +101,7 @@ public final class Chunk {
    * @param order for each float to write, the index of the item's number
    */
   void copyItem(int index, int[] order, float[] into, int offset) {
-    int from = start(index) + ChunkSize.LABEL_BYTES;
+    int from = start(index) + labels.bytes();
     if (format == NumberFormat.FLOAT) {
       floats(ByteBuffer.wrap(raw, from, itemBytes).slice(), order, into, offset);
       return;
@@ -97,7 +116,7 @@ public final class Chunk {
     if (format != NumberFormat.BYTE) {
       throw new IllegalStateException("the items are not pictures");
     }
-    int from = start(index) + ChunkSize.LABEL_BYTES;
+    int from = start(index) + labels.bytes();
     for (int i = 0; i < into.length; i++) {
       into[i] = SCALED[raw[from + i] & 0xFF];
     }

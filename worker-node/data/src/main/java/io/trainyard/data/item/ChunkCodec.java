@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import java.util.PrimitiveIterator;
 
 /**
- * The uncompressed layout of chunks: consecutive items, each a two-byte big-endian label followed
- * by its numbers and its {@link TextSlots}. A chunk holds as many whole items as fit into {@value
+ * The uncompressed layout of chunks: consecutive items, each a {@link LabelCodec label} followed by
+ * its numbers and its {@link TextSlots}. A chunk holds as many whole items as fit into {@value
  * ChunkSize#MAX_BYTES} bytes; only the last one of a split is smaller.
  */
 public final class ChunkCodec {
   private final ItemShape shape;
   private final NumberFormat format;
   private final TextSlots texts;
-  private final int classes;
+  private final LabelCodec labels;
   private final int chunkBytes;
 
   /** For items of bytes. */
@@ -26,25 +26,26 @@ public final class ChunkCodec {
     this(shape, format, classes, ChunkSize.MAX_BYTES);
   }
 
-  public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, int classes) {
-    this(shape, format, texts, classes, ChunkSize.MAX_BYTES);
+  public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels) {
+    this(shape, format, texts, labels, ChunkSize.MAX_BYTES);
   }
 
   /** With another chunk size, so that tests can make many chunks from few items. */
   ChunkCodec(ItemShape shape, NumberFormat format, int classes, int chunkBytes) {
-    this(shape, format, TextSlots.NONE, classes, chunkBytes);
+    this(shape, format, TextSlots.NONE, new LabelCodec.ClassIndex(classes), chunkBytes);
   }
 
-  ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, int classes, int chunkBytes) {
+  ChunkCodec(
+      ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels, int chunkBytes) {
     long itemBytes = (long) shape.size() * format.bytes() + texts.bytes();
-    if (itemBytes > chunkBytes - ChunkSize.LABEL_BYTES) {
+    if (itemBytes > chunkBytes - labels.bytes()) {
       throw new IllegalArgumentException(
           "an item of " + itemBytes + " bytes does not fit into a chunk of " + chunkBytes);
     }
     this.shape = shape;
     this.format = format;
     this.texts = texts;
-    this.classes = classes;
+    this.labels = labels;
     this.chunkBytes = chunkBytes;
   }
 
@@ -76,7 +77,7 @@ public final class ChunkCodec {
     long packed = 0;
     while (indices.hasNext()) {
       long index = indices.nextLong();
-      chunk.putShort((short) source.label(index));
+      labels.write(source.labelValues(index), chunk);
       source.read(index, chunk);
       packed++;
       if (!chunk.hasRemaining()) {
@@ -103,17 +104,23 @@ public final class ChunkCodec {
       throw new CorruptChunkException(
           "a chunk of " + raw.length + " bytes is not a whole number of items of " + shape);
     }
-    Chunk chunk = new Chunk(raw, format, shape.size(), texts);
+    Chunk chunk = new Chunk(raw, labels, format, shape.size(), texts);
     for (int i = 0; i < chunk.items(); i++) {
-      if (chunk.label(i) >= classes) {
-        throw new CorruptChunkException(
-            "item " + i + " has label " + chunk.label(i) + " of " + classes + " classes");
-      }
+      checkLabel(chunk, i);
     }
     return chunk;
   }
 
+  private void checkLabel(Chunk chunk, int item) {
+    for (int i = 0; i < labels.values(); i++) {
+      double value = chunk.labelValue(item, i);
+      if (!labels.allows(value)) {
+        throw new CorruptChunkException("item " + item + " has the impossible label " + value);
+      }
+    }
+  }
+
   private int recordBytes() {
-    return ChunkSize.LABEL_BYTES + shape.size() * format.bytes() + texts.bytes();
+    return labels.bytes() + shape.size() * format.bytes() + texts.bytes();
   }
 }

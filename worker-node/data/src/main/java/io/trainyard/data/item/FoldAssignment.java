@@ -21,8 +21,8 @@ public final class FoldAssignment {
   /**
    * Cuts the items into {@code count} folds.
    *
-   * @param labels of the pooled items, as they are stored
-   * @param numbers whether the labels are levels of a number
+   * @param labels the class of each pooled item, or the rank of its number
+   * @param numbers whether the labels are ranks
    * @throws IllegalArgumentException if there are fewer groups than folds
    */
   public static FoldAssignment of(

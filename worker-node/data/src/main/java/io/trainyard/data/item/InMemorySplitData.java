@@ -52,7 +52,7 @@ public final class InMemorySplitData implements SplitData {
     batch.add(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
   }
 
-  int label(int index) {
-    return chunks.get(index / itemsPerChunk).label(index % itemsPerChunk);
+  double label(int index) {
+    return chunks.get(index / itemsPerChunk).labelValue(index % itemsPerChunk, 0);
   }
 }

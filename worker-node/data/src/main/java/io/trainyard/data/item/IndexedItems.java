@@ -35,11 +35,16 @@ public interface IndexedItems {
    */
   void read(long index, ByteBuffer into) throws IOException;
 
-  /** The label of an item: its class from 0, or the level of its number. */
+  /** The class of an item, from 0; 0 if its label is a number. */
   int label(long index) throws IOException;
 
-  /** The class of an item, from 0. */
-  default int classOf(long index) throws IOException {
-    return label(index);
+  /** How labels are stored. */
+  default LabelCodec labelCodec() {
+    return new LabelCodec.ClassIndex(classes());
+  }
+
+  /** The values of an item's label, as {@link #labelCodec} takes them. */
+  default double[] labelValues(long index) throws IOException {
+    return new double[] {label(index)};
   }
 }

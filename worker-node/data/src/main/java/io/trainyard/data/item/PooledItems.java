@@ -17,7 +17,8 @@ public record PooledItems(InMemorySplitData training, InMemorySplitData validati
     return position < training.items() ? position : position - (int) training.items();
   }
 
-  public int labelOf(int position) {
+  /** The first value of an item's label. */
+  public double labelOf(int position) {
     return dataOf(position).label(indexOf(position));
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.data.picture;
 
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.picture.file.RgbPixels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,12 @@ final class GreyscaleItemSource implements IndexedItems {
   }
 
   @Override
-  public int classOf(long index) throws IOException {
-    return coloured.classOf(index);
+  public LabelCodec labelCodec() {
+    return coloured.labelCodec();
+  }
+
+  @Override
+  public double[] labelValues(long index) throws IOException {
+    return coloured.labelValues(index);
   }
 }

@@ -1,16 +1,15 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Staged pictures that are each followed by their number. Thread-safe. */
-record NumberedPictures(StagedItems staged, ItemShape itemShape, NumberLabel number)
-    implements IndexedItems {
+record NumberedPictures(StagedItems staged, ItemShape itemShape) implements IndexedItems {
   @Override
   public long items() {
     return staged.items();
@@ -29,12 +28,17 @@ record NumberedPictures(StagedItems staged, ItemShape itemShape, NumberLabel num
   }
 
   @Override
-  public int label(long index) throws IOException {
-    return number.levels().levelOf(StagedNumberLabels.value(staged, index));
+  public int label(long index) {
+    return 0;
   }
 
   @Override
-  public int classOf(long index) {
-    return 0;
+  public LabelCodec labelCodec() {
+    return new LabelCodec.Floats(1);
+  }
+
+  @Override
+  public double[] labelValues(long index) throws IOException {
+    return new double[] {StagedNumberLabels.value(staged, index)};
   }
 }

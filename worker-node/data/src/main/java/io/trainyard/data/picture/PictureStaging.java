@@ -168,9 +168,9 @@ final class PictureStaging {
     Optional<StagedItems> test = staging.testItems(bytes);
     NumberLabel number = StagedNumberLabels.fit(name, training, splits, validation, test);
     return new Splits(
-        new NumberedPictures(training, shape, number),
-        validation.map(items -> new NumberedPictures(items, shape, number)),
-        test.map(items -> new NumberedPictures(items, shape, number)),
+        new NumberedPictures(training, shape),
+        validation.map(items -> new NumberedPictures(items, shape)),
+        test.map(items -> new NumberedPictures(items, shape)),
         number);
   }
 

@@ -26,18 +26,18 @@ public final class RecordingSamples {
    *
    * @param classes 1 for a number
    */
-  public static List<Integer> choose(int[] labels, int classes) {
+  public static List<Integer> choose(double[] labels, int classes) {
     int each = classes == 1 ? OF_NUMBER : Math.max(1, Math.min(OF_CLASS, MAX_SAMPLES / classes));
     int[] taken = new int[classes];
     InterleavedOrder order = new InterleavedOrder(labels.length);
     List<Integer> chosen = new ArrayList<>();
     for (int i = 0; i < labels.length && chosen.size() < MAX_SAMPLES; i++) {
       int item = (int) order.indexAt(i);
-      if (taken[classes == 1 ? 0 : labels[item]]++ < each) {
+      if (taken[classes == 1 ? 0 : (int) labels[item]]++ < each) {
         chosen.add(item);
       }
     }
-    chosen.sort(Comparator.comparingInt(item -> labels[item]));
+    chosen.sort(Comparator.comparingDouble(item -> labels[item]));
     return chosen;
   }
 
@@ -56,15 +56,15 @@ public final class RecordingSamples {
   }
 
   static List<ItemSample> pick(SeriesItems items, List<String> classes) throws IOException {
-    int[] labels = new int[(int) items.items()];
+    double[] labels = new double[(int) items.items()];
     for (int index = 0; index < labels.length; index++) {
-      labels[index] = items.label(index);
+      labels[index] = items.labelValues(index)[0];
     }
     NumberLabel number = items.preparation().numberLabel();
     List<ItemSample> samples = new ArrayList<>();
     for (int index : choose(labels, classes.size())) {
       String label =
-          number == null ? classes.get(labels[index]) : number.levels().textOf(labels[index]);
+          number == null ? classes.get((int) labels[index]) : number.textOf(labels[index]);
       samples.add(of(label, items.preparation(), items.item(index)));
     }
     return samples;

@@ -2,10 +2,10 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.staging.StagedItems;
@@ -93,13 +93,21 @@ record SeriesItems(StagedItems staged, SeriesPreparation preparation) implements
   }
 
   @Override
-  public int label(long index) throws IOException {
-    NumberLabel number = preparation.numberLabel();
-    return number == null ? classOf(index) : number.levels().levelOf(staged.lastDouble(index));
+  public int label(long index) {
+    return staged.label(index);
   }
 
   @Override
-  public int classOf(long index) {
-    return staged.label(index);
+  public LabelCodec labelCodec() {
+    return preparation.numberLabel() == null
+        ? IndexedItems.super.labelCodec()
+        : new LabelCodec.Floats(1);
+  }
+
+  @Override
+  public double[] labelValues(long index) throws IOException {
+    return new double[] {
+      preparation.numberLabel() == null ? label(index) : staged.lastDouble(index)
+    };
   }
 }

@@ -34,7 +34,7 @@ public record Arrangement(
     SplitAssignment splits =
         withTest
             ? SplitAssignment.withValidation(items.items())
-            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::classOf);
+            : SplitAssignment.withValidationAndTest(items.items(), items.classes(), items::label);
     return new Arrangement(splits, Optional.empty(), List.of(), List.of(), List.of());
   }
 }

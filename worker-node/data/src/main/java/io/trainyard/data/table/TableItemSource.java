@@ -1,9 +1,9 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.staging.StagedItems;
 import java.io.IOException;
@@ -66,15 +66,23 @@ final class TableItemSource implements IndexedItems {
   }
 
   @Override
-  public int label(long index) throws IOException {
-    NumberLabel number = inputs.preparation().numberLabel();
-    return number == null
-        ? rows.label(index)
-        : number.levels().levelOf(StagedNumberLabels.value(rows, index));
+  public int label(long index) {
+    return rows.label(index);
   }
 
   @Override
-  public int classOf(long index) {
-    return rows.label(index);
+  public LabelCodec labelCodec() {
+    return inputs.preparation().numberLabel() == null
+        ? IndexedItems.super.labelCodec()
+        : new LabelCodec.Floats(1);
+  }
+
+  @Override
+  public double[] labelValues(long index) throws IOException {
+    return new double[] {
+      inputs.preparation().numberLabel() == null
+          ? label(index)
+          : StagedNumberLabels.value(rows, index)
+    };
   }
 }

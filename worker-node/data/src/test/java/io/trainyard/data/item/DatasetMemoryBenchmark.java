@@ -93,7 +93,7 @@ final class DatasetMemoryBenchmark {
     @Override
     public Chunk load(int index) {
       int count = Math.min(CODEC.itemsPerChunk(), items - index * CODEC.itemsPerChunk());
-      Chunk chunk = CODEC.unpack(new byte[count * (ChunkSize.LABEL_BYTES + SHAPE.size())]);
+      Chunk chunk = CODEC.unpack(new byte[count * (Character.BYTES + SHAPE.size())]);
       if (index % 4 == 0) {
         // The peak: this chunk has arrived while the one before it is still being written.
         sampleHeap();

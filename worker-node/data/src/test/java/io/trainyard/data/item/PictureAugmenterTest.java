@@ -206,8 +206,8 @@ class PictureAugmenterTest {
   }
 
   private static Chunk chunk(ItemShape shape, byte[] item) {
-    byte[] raw = new byte[ChunkSize.LABEL_BYTES + item.length];
-    System.arraycopy(item, 0, raw, ChunkSize.LABEL_BYTES, item.length);
+    byte[] raw = new byte[Character.BYTES + item.length];
+    System.arraycopy(item, 0, raw, Character.BYTES, item.length);
     return new ChunkCodec(shape, 2).unpack(raw);
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamedSplitDataTest {
   private static final int ITEMS = 32;
   private static final int ITEMS_PER_CHUNK = 3;
-  private static final int ITEM_BYTES = ChunkSize.LABEL_BYTES + 2 * Float.BYTES;
+  private static final int ITEM_BYTES = Character.BYTES + 2 * Float.BYTES;
   private static final int WINDOW = 4;
 
   /** What version 0.1.0 reads with seed 7 in epoch 1. Its runs resume only with the same order. */
@@ -217,7 +217,9 @@ class StreamedSplitDataTest {
       ByteBuffer raw = ByteBuffer.allocate((end - first) * ITEM_BYTES);
       IntStream.range(first, end)
           .forEach(item -> raw.putShort((short) (item % 10)).putFloat(item).putFloat(item / 7f));
-      Chunk chunk = new Chunk(raw.array(), NumberFormat.FLOAT, 2, TextSlots.NONE);
+      Chunk chunk =
+          new Chunk(
+              raw.array(), new LabelCodec.ClassIndex(10), NumberFormat.FLOAT, 2, TextSlots.NONE);
       loaded.add(new WeakReference<>(chunk));
       return chunk;
     }

@@ -85,7 +85,9 @@ class TextSlotsTest {
   }
 
   private static List<Chunk> pack(Rows rows) throws IOException {
-    ChunkCodec codec = new ChunkCodec(rows.itemShape(), rows.format(), rows.texts(), 3, 500);
+    ChunkCodec codec =
+        new ChunkCodec(
+            rows.itemShape(), rows.format(), rows.texts(), new LabelCodec.ClassIndex(3), 500);
     List<Chunk> chunks = new ArrayList<>();
     codec.pack(
         rows,

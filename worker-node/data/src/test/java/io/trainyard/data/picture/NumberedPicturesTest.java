@@ -59,9 +59,9 @@ class NumberedPicturesTest {
     for (int i = 0; i < items.items(); i++) {
       ByteBuffer pixels = ByteBuffer.allocate(items.itemBytes());
       items.read(i, pixels);
-      assertThat(label.levels().textOf(items.label(i)))
+      assertThat(label.textOf(items.labelValues(i)[0]))
           .isEqualTo(ofBrightness.apply(pixels.get(0)));
-      assertThat(items.classOf(i)).isZero();
+      assertThat(items.label(i)).isZero();
     }
   }
 

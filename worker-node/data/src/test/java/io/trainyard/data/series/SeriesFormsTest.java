@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.contract.error.ErrorCode;
@@ -20,7 +19,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -141,8 +139,8 @@ class SeriesFormsTest extends SeriesFixture {
     ParsedDataset dataset =
         read("id,time,x,y,target\n" + join("", 30, r -> steps(r + ",", r, 20, "," + r * 1.5)));
 
-    NumberLabel number = Objects.requireNonNull(preparation(dataset).numberLabel());
-    assertThat(number.levels().valueOf(dataset.training().label(7))).isCloseTo(10.5, within(0.01));
+    assertThat(preparation(dataset).numberLabel()).isNotNull();
+    assertThat(dataset.training().labelValues(7)).containsExactly(10.5);
   }
 
   @Test

@@ -208,7 +208,7 @@ class NumberLabelTest {
     test.read(1, item);
 
     assertThat(test.texts().read(item.array(), Float.BYTES)).containsExactly("A large house");
-    assertThat(label(dataset).levels().textOf(test.label(1))).isEqualTo("400");
+    assertThat(label(dataset).textOf(test.labelValues(1)[0])).isEqualTo("400");
   }
 
   @Test
@@ -223,7 +223,7 @@ class NumberLabelTest {
     NumberLabel label = label(dataset);
 
     assertThat(label.targets().highest()).isLessThan(300);
-    assertThat(label.levels().valueOf(dataset.training().label(40))).isCloseTo(240, within(0.02));
+    assertThat(dataset.training().labelValues(40)).containsExactly(240);
     assertThat(dataset.warnings()).anyMatch(warning -> warning.contains("has 1000000000000, far"));
   }
 
@@ -242,10 +242,8 @@ class NumberLabelTest {
       assertThat(label.targets().valueOf(label.targets().targetOf(values[0])))
           .isCloseTo(values[0], within(unit * 1e-6));
       for (int i = 0; i < values.length; i++) {
-        assertThat(label.levels().valueOf(dataset.training().label(i)))
-            .isCloseTo(
-                values[i],
-                within(1e-4 * (Math.abs(values[i] - label.median()) + label.levels().spread())));
+        assertThat(dataset.training().labelValues(i)[0])
+            .isCloseTo(values[i], within(Math.abs(values[i]) * 1e-15));
       }
     }
   }

@@ -72,7 +72,7 @@ final class TableFixture {
   /** The items as a chunk gives them back. */
   static List<ItemContent> contents(IndexedItems items) throws IOException {
     ChunkCodec codec =
-        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.classes());
+        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.labelCodec());
     List<ItemContent> contents = new ArrayList<>();
     codec.pack(
         items,

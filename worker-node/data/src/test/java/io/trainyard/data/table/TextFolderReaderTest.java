@@ -79,7 +79,7 @@ class TextFolderReaderTest {
     ParsedDataset dataset = read(Map.of("predict", "number"));
 
     NumberLabel label = Objects.requireNonNull(NumberLabel.of(dataset.preparation()));
-    assertThat(label.levels().textOf(dataset.training().label(7))).isEqualTo("4.5");
+    assertThat(label.textOf(dataset.training().labelValues(7)[0])).isEqualTo("4.5");
   }
 
   @Test

@@ -79,18 +79,18 @@ final class ClassCentres {
 
   private void add(ItemScan.Item item) {
     items++;
-    counts[item.label()]++;
+    counts[item.classIndex()]++;
     for (int i = 0; i < total.length; i++) {
-      sums[item.label()][i] += item.numbers()[i];
+      sums[item.classIndex()][i] += item.numbers()[i];
       total[i] += item.numbers()[i];
     }
   }
 
   /** How much more the item is like its own class than like any other. */
   private double fit(ItemScan.Item item) {
-    return cosine(item, item.label())
+    return cosine(item, item.classIndex())
         - IntStream.range(0, counts.length)
-            .filter(other -> other != item.label())
+            .filter(other -> other != item.classIndex())
             .mapToDouble(other -> cosine(item, other))
             .max()
             .orElseThrow();

@@ -68,7 +68,8 @@ record Estimator(Function<Position, Integer> groupOf, double median) {
     double mean = average(answers, JudgedAnswer.OfNumber::actual);
     double variance = average(answers, answer -> square(answer.actual() - mean));
     double squared = average(answers, answer -> square(answer.error()));
-    boolean varies = answers.stream().anyMatch(answer -> answer.level() != answers.get(0).level());
+    boolean varies =
+        answers.stream().anyMatch(answer -> answer.actual() != answers.get(0).actual());
     return new NumberErrors(
         answers.size(),
         average(answers, JudgedAnswer::error),

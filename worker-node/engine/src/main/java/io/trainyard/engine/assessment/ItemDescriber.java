@@ -60,8 +60,7 @@ final class ItemDescriber {
     }
     JudgedAnswer.OfNumber one = (JudgedAnswer.OfNumber) answer;
     NumberLabel label = Objects.requireNonNull(NumberLabel.of(model.preparation()));
-    return new AssessedItem(
-        place, label.levels().textOf(one.level()), predictedText(one), null, pictures);
+    return new AssessedItem(place, label.textOf(one.actual()), predictedText(one), null, pictures);
   }
 
   /** Far from 0, as years are, it takes more digits to show the error. */

@@ -17,9 +17,13 @@ record ItemScan(FinishedTraining training) {
   /** Bounds the memory for items that are kept: 16 MB. */
   private static final int MOST_KEPT_NUMBERS = 4_000_000;
 
-  /** An item with its stored label. */
+  /** An item with its class or number. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
-  record Item(Position position, int label, float[] numbers) {}
+  record Item(Position position, double label, float[] numbers) {
+    int classIndex() {
+      return (int) label;
+    }
+  }
 
   int itemSize() {
     return training.job().layout().itemShape().size();

@@ -19,21 +19,21 @@ sealed interface JudgedAnswer {
   /**
    * The answer of a model.
    *
-   * @param label as it is stored with the item
+   * @param label the class or number of the item
    * @param outputs of its networks, not calibrated
    */
-  static JudgedAnswer of(ModelProvenance model, Position position, int label, float[] outputs) {
+  static JudgedAnswer of(ModelProvenance model, Position position, double label, float[] outputs) {
     NumberLabel number = NumberLabel.of(model.preparation());
     if (number != null) {
-      double actual = number.levels().valueOf(label);
       double predicted = number.targets().valueOf(outputs[0]);
       double residual =
-          Math.abs(number.targets().answerFor(predicted) - number.targets().answerFor(actual));
-      return new OfNumber(position, label, actual, predicted, residual);
+          Math.abs(number.targets().answerFor(predicted) - number.targets().answerFor(label));
+      return new OfNumber(position, label, predicted, residual);
     }
     float[] probabilities = model.calibrated(outputs);
     int best = Vectors.argMax(outputs);
-    return new OfClass(position, label, best, probabilities[best], probabilities[label]);
+    int actual = (int) label;
+    return new OfClass(position, actual, best, probabilities[best], probabilities[actual]);
   }
 
   /** The answers of one kind; all answers of a model have the same. */
@@ -52,7 +52,7 @@ sealed interface JudgedAnswer {
   }
 
   /** The residual is the error on the scale that the network learned, which may be logarithmic. */
-  record OfNumber(Position position, int level, double actual, double predicted, double residual)
+  record OfNumber(Position position, double actual, double predicted, double residual)
       implements JudgedAnswer {
 
     @Override

@@ -45,14 +45,11 @@ final class LearningCurve {
 
   /** The error of answering with the label of each neighbour. */
   private static double[] errors(Neighbours found, @Nullable NumberLabel number) {
-    int label = found.item().label();
+    double label = found.item().label();
     return found.nearest().stream()
         .mapToDouble(
             other ->
-                number == null
-                    ? (other.label() == label ? 0 : 1)
-                    : Math.abs(
-                        number.levels().valueOf(other.label()) - number.levels().valueOf(label)))
+                number == null ? (other.label() == label ? 0 : 1) : Math.abs(other.label() - label))
         .toArray();
   }
 

@@ -16,7 +16,7 @@ final class Neighbours {
   private final List<Neighbour> nearest = new ArrayList<>();
 
   /** A learned item with its stored label. */
-  record Neighbour(Position position, int label, float squaredDistance) {}
+  record Neighbour(Position position, double label, float squaredDistance) {}
 
   private Neighbours(ItemScan.Item item, int wanted) {
     this.item = item;

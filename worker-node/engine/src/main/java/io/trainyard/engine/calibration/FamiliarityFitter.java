@@ -65,7 +65,7 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
         split,
         Math.min(most, split.items()),
         job.layout().itemShape().size(),
-        item -> points.add(new Point(view.of(item.features()), classes ? item.labels()[0] : 0)));
+        item -> points.add(new Point(view.of(item.features()), classes ? item.classOf(0) : 0)));
     return points;
   }
 

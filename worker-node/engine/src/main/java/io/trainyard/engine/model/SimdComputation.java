@@ -67,7 +67,7 @@ final class SimdComputation implements Computation {
     double[] loss = {0};
     SimdNetwork.OutputError error =
         (item, output) -> {
-          float weight = classWeights == null ? 1 : classWeights[batch.labels()[item]];
+          float weight = classWeights == null ? 1 : classWeights[batch.classOf(item)];
           target.activate(output, 0);
           System.arraycopy(output, 0, answers, item * outputs, outputs);
           loss[0] += target.lossAndError(batch, item, weight, output);

@@ -21,7 +21,7 @@ final class ClassEvaluator implements Evaluator {
   @Override
   public void add(Batch batch, float[] probabilities) {
     for (int item = 0; item < batch.items(); item++) {
-      int actual = batch.labels()[item];
+      int actual = batch.classOf(item);
       int first = item * classes.count();
       confusion[actual][classes.mostProbable(probabilities, first)]++;
       loss += Classes.loss(probabilities[first + actual]);

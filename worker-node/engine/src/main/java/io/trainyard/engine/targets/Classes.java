@@ -58,7 +58,7 @@ public record Classes(int count, float smoothing) implements Target {
   public void encode(Batch batch, float[] answers) {
     Arrays.fill(answers, 0, batch.items() * count, smoothing / count);
     for (int item = 0; item < batch.items(); item++) {
-      answers[item * count + batch.labels()[item]] += 1 - smoothing;
+      answers[item * count + batch.classOf(item)] += 1 - smoothing;
     }
   }
 
@@ -83,7 +83,7 @@ public record Classes(int count, float smoothing) implements Target {
 
   @Override
   public double lossAndError(Batch batch, int item, float weight, float[] answer) {
-    int actual = batch.labels()[item];
+    int actual = batch.classOf(item);
     double loss = weight * (1 - smoothing) * loss(answer[actual]);
     for (int i = 0; smoothing > 0 && i < count; i++) {
       loss += weight * smoothing / count * loss(answer[i]);
@@ -100,7 +100,7 @@ public record Classes(int count, float smoothing) implements Target {
   public Score score(Batch batch, float[] answers) {
     int right = 0;
     for (int item = 0; item < batch.items(); item++) {
-      right += mostProbable(answers, item * count) == batch.labels()[item] ? 1 : 0;
+      right += mostProbable(answers, item * count) == batch.classOf(item) ? 1 : 0;
     }
     return metric().of((double) right / batch.items());
   }

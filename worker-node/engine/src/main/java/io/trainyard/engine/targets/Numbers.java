@@ -91,7 +91,7 @@ public record Numbers(NumberLabel label) implements Target {
   }
 
   double actual(Batch batch, int item) {
-    return label.levels().valueOf(batch.labels()[item]);
+    return batch.labels()[item];
   }
 
   private float target(Batch batch, int item) {

@@ -40,7 +40,7 @@ final class ClassWeights {
     try (ItemStream stream = training.inOrder()) {
       while (stream.next(batch)) {
         for (int i = 0; i < batch.items(); i++) {
-          items[batch.labels()[i]]++;
+          items[batch.classOf(i)]++;
         }
         if (stopped.getAsBoolean()) {
           return Optional.empty();

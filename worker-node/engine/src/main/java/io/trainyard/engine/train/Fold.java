@@ -10,6 +10,7 @@ import io.trainyard.data.item.PooledItems;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.split.Groups;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.Numbers;
@@ -32,7 +33,7 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
    * @param place its position in the fold
    * @param index its position in its split
    */
-  record Item(int place, Split split, int index, int label, int half) {}
+  record Item(int place, Split split, int index, double label, int half) {}
 
   /**
    * Cuts the training and validation items of a job into its folds.
@@ -42,10 +43,14 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
   static List<Fold> allOf(TrainingJob job) {
     PooledItems pool = pool(job);
     int count = job.hyperparameters().folds();
+    double[] labels = IntStream.range(0, pool.items()).mapToDouble(pool::labelOf).toArray();
+    boolean numbers = job.layout().target() instanceof Numbers;
     FoldAssignment assignment =
         FoldAssignment.of(
-            IntStream.range(0, pool.items()).map(pool::labelOf).toArray(),
-            job.layout().target() instanceof Numbers,
+            numbers
+                ? Groups.ranks(labels)
+                : Arrays.stream(labels).mapToInt(label -> (int) label).toArray(),
+            numbers,
             job.groups(),
             count,
             job.hyperparameters().seed());

@@ -8,7 +8,9 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -58,7 +60,8 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
 
   /** Stores items in chunks of at most 5 MB. */
   static SplitData split(List<ItemScan.Item> items, ModelProvenance model) {
-    int most = 5_000_000 / (Short.BYTES + Float.BYTES * new ItemShape(model.itemShape()).size());
+    int most =
+        5_000_000 / (labels(model).bytes() + Float.BYTES * new ItemShape(model.itemShape()).size());
     return new InMemorySplitData(
         IntStream.iterate(0, from -> from == 0 || from < items.size(), from -> from + most)
             .mapToObj(
@@ -68,15 +71,20 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
 
   private static Chunk chunk(List<ItemScan.Item> items, ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
-    ByteBuffer raw = ByteBuffer.allocate(items.size() * (Short.BYTES + Float.BYTES * shape.size()));
+    ByteBuffer raw =
+        ByteBuffer.allocate(items.size() * (labels(model).bytes() + Float.BYTES * shape.size()));
     for (ItemScan.Item item : items) {
-      raw.putShort((short) item.label());
+      labels(model).write(new double[] {item.label()}, raw);
       IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.numbers()[at]));
     }
-    ChunkCodec codec =
-        new ChunkCodec(
-            shape, NumberFormat.FLOAT, NumberLabel.limit(model.classes(), model.preparation()));
+    ChunkCodec codec = new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, labels(model));
     return codec.unpack(raw.array());
+  }
+
+  private static LabelCodec labels(ModelProvenance model) {
+    return NumberLabel.of(model.preparation()) == null
+        ? new LabelCodec.ClassIndex(model.classes())
+        : new LabelCodec.Floats(1);
   }
 
   Estimate estimate() {

@@ -51,7 +51,7 @@ class AssessorTest {
         (x, random) -> {
           int colour = random.nextInt(3);
           IntStream.range(0, 3).forEach(i -> x[1 + i] = i == colour ? 1 : 0);
-          return SampleTraining.PRICE.levels().levelOf(400 + 100 * colour + 20 * x[4]);
+          return 400 + 100 * colour + 20 * x[4];
         };
 
     Assessment assessment = SampleTraining.table(columns, 1, items).assess();
@@ -85,7 +85,7 @@ class AssessorTest {
     List<AssessedItem.Place> swapped =
         Stream.of(Split.values())
             .flatMap(split -> training.items(split).stream())
-            .filter(item -> item.numbers()[item.label()] < 4)
+            .filter(item -> item.numbers()[item.classIndex()] < 4)
             .map(item -> item.position().place())
             .toList();
 
@@ -107,12 +107,7 @@ class AssessorTest {
             2,
             1,
             (x, random) ->
-                SampleTraining.PRICE
-                    .levels()
-                    .levelOf(
-                        random.nextInt(200) == 0
-                            ? 1200
-                            : 500 + 80 * x[0] + 10 * random.nextGaussian()));
+                random.nextInt(200) == 0 ? 1200 : 500 + 80 * x[0] + 10 * random.nextGaussian());
 
     Assessment assessment = training.assess();
 
@@ -217,7 +212,7 @@ class AssessorTest {
 
   private static SampleTraining.Items withSwappedLabels() {
     return (x, random) -> {
-      int label = SampleTraining.clusters(4, 8).label(x, random);
+      int label = (int) SampleTraining.clusters(4, 8).label(x, random);
       return random.nextInt(20) == 0 ? (label + 1 + random.nextInt(3)) % 4 : label;
     };
   }

@@ -63,8 +63,8 @@ class EstimatorTest {
   void numbersAreComparedWithTheMedianOfTheTraining() {
     List<JudgedAnswer> answers =
         List.of(
-            new JudgedAnswer.OfNumber(new Position(Split.TEST, 0), 1, 10, 13, 0),
-            new JudgedAnswer.OfNumber(new Position(Split.TEST, 1), 2, 30, 26, 0));
+            new JudgedAnswer.OfNumber(new Position(Split.TEST, 0), 10, 13, 0),
+            new JudgedAnswer.OfNumber(new Position(Split.TEST, 1), 30, 26, 0));
 
     Estimate estimate = new Estimator(position -> (int) position.index(), 50).ofTestItems(answers);
 

@@ -250,8 +250,8 @@ class FindingsTest {
         .learning(6, 0.003);
   }
 
-  private static int price(double offset) {
-    return SampleTraining.PRICE.levels().levelOf(500 + offset);
+  private static double price(double offset) {
+    return 500 + offset;
   }
 
   private static List<String> codes(SampleTraining training) throws IOException {

@@ -81,13 +81,7 @@ class FoldAssessmentTest {
   @Test
   void theGainOfAveragingIsTheErrorThatItSavesOnTheTestItems() throws IOException {
     SampleTraining sample =
-        SampleTraining.table(
-                10,
-                1,
-                (x, random) ->
-                    SampleTraining.PRICE
-                        .levels()
-                        .levelOf(500 + 60 * x[0] + 50 * random.nextGaussian()))
+        SampleTraining.table(10, 1, (x, random) -> 500 + 60 * x[0] + 50 * random.nextGaussian())
             .with(FOLDS)
             .learning(60, 0.01)
             .sizes(100, 100);

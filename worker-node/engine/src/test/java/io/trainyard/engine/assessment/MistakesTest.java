@@ -17,6 +17,6 @@ class MistakesTest {
   }
 
   private static JudgedAnswer offBy(int index, double residual) {
-    return new JudgedAnswer.OfNumber(new Position(Split.TEST, index), 0, residual, 0, residual);
+    return new JudgedAnswer.OfNumber(new Position(Split.TEST, index), residual, 0, residual);
   }
 }

@@ -32,10 +32,10 @@ final class SampleTraining {
           new NumberLabel.Levels(-500, 1500, 500, 1000),
           new NumberLabel.Targets(0, 1000, null, 500, 100));
 
-  /** Gives the stored label for random normal numbers, and may change them. */
+  /** Gives the class or price for random normal numbers, and may change them. */
   @FunctionalInterface
   interface Items {
-    int label(float[] numbers, Random random);
+    double label(float[] numbers, Random random);
   }
 
   private final ItemShape shape;

@@ -149,7 +149,7 @@ class HyperparameterEffectsTest {
     Batch batch = RandomBatches.batch(network, 1, 1);
     double usual = network(ModelType.MLP, Map.of()).learn(batch);
     float[] weights = {1, 1, 1};
-    weights[batch.labels()[0]] = 2.5f;
+    weights[batch.classOf(0)] = 2.5f;
     network.setClassWeights(weights);
 
     assertThat(network.learn(batch)).isCloseTo(2.5 * usual, within(1e-5));

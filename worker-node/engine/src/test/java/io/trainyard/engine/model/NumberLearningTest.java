@@ -32,7 +32,7 @@ class NumberLearningTest {
     Batch batch = new Batch(values.length, new int[] {0});
     for (double value : values) {
       batch.add(new float[] {(float) value / 30});
-      batch.labels()[batch.items() - 1] = LABEL.levels().levelOf(value);
+      batch.labels()[batch.items() - 1] = value;
     }
     return batch;
   }

@@ -16,6 +16,8 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -122,7 +124,10 @@ class NumberModelTest {
                 raw.putShort((short) PRICE.levels().levelOf(price(size, random)))
                     .putFloat((float) size));
     return new InMemorySplitData(
-        List.of(new ChunkCodec(SHAPE, NumberFormat.FLOAT, NumberLabel.LEVELS).unpack(raw.array())));
+        List.of(
+            new ChunkCodec(
+                    SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Level(PRICE.levels()))
+                .unpack(raw.array())));
   }
 
   private static PredictedNumber predict(TrainedModel model, double size) {

@@ -15,6 +15,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelFile;
@@ -110,7 +112,10 @@ class TabularRecipeTest {
       random.doubles(COLUMNS - 2, -2, 2).forEach(noise -> raw.putFloat((float) noise));
     }
     return new InMemorySplitData(
-        List.of(new ChunkCodec(SHAPE, NumberFormat.FLOAT, NumberLabel.LEVELS).unpack(raw.array())));
+        List.of(
+            new ChunkCodec(
+                    SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Level(LABEL.levels()))
+                .unpack(raw.array())));
   }
 
   private float[] answers() {

@@ -104,7 +104,7 @@ class FoldTrainingTest implements TrainingListener {
       float[] numbers = new float[3 * all.items()];
       for (Fold.Item item : fold.sample()) {
         boolean right = item.half() == epoch - 1;
-        numbers[3 * item.place() + (item.label() + (right ? 0 : 1)) % 3] = 1;
+        numbers[3 * item.place() + ((int) item.label() + (right ? 0 : 1)) % 3] = 1;
       }
       answers.add(0, all, numbers);
       answers.epochDone(epoch);

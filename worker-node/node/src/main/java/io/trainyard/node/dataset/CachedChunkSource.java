@@ -8,6 +8,7 @@ import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.CachedBlob;
@@ -48,7 +49,7 @@ final class CachedChunkSource implements ChunkSource {
         new ItemShape(manifest.itemShape()),
         manifest.numberFormat(),
         TextSlots.of(manifest.preparation()),
-        manifest.labelLimit());
+        LabelCodec.of(manifest));
   }
 
   @Override

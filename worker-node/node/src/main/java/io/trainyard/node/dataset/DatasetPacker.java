@@ -4,13 +4,13 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.store.BlobRecord;
 import java.io.IOException;
@@ -98,11 +98,7 @@ final class DatasetPacker {
     IndexedItems items = input.training();
     StoredOrder order = new StoredOrder(input);
     ChunkCodec codec =
-        new ChunkCodec(
-            items.itemShape(),
-            items.format(),
-            items.texts(),
-            NumberLabel.limit(items.classes(), input.preparation()));
+        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.labelCodec());
     SplitPacker packer =
         new SplitPacker(codec, writer, packed -> progress.stored(packed, order.items()));
     for (Split split : Split.values()) {
@@ -149,6 +145,7 @@ final class DatasetPacker {
         splits.get(2),
         input.preparation(),
         groups,
-        origins);
+        origins,
+        input.training().labelCodec() instanceof LabelCodec.Floats floats ? floats.values() : null);
   }
 }

@@ -121,6 +121,10 @@ public record ImportableDataset(
         NumberLabel.of(manifest.preparation()) == null || manifest.classes() == 1,
         "it has both classes and a number as its label");
     require(
+        manifest.labelFloats() == null
+            || (manifest.labelFloats() == 1 && NumberLabel.of(manifest.preparation()) != null),
+        "its labels do not fit what it predicts");
+    require(
         manifest.preparation() instanceof SeriesPreparation series
             ? manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)
                 && series.itemShape().equals(manifest.itemShape())
@@ -160,7 +164,7 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        classItems[manifest.classes() == 1 ? 0 : chunk.label(i)] += times;
+        classItems[chunk.label(i)] += times;
         if (manifest.numberFormat() == NumberFormat.FLOAT) {
           checkFinite(chunk.item(i).asFloatBuffer());
         }

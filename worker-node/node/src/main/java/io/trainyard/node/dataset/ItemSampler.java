@@ -41,7 +41,7 @@ public final class ItemSampler {
       long index = order.indexAt(i);
       ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
       items.read(index, item);
-      String label = labelText(labels, number, items.label(index));
+      String label = labelText(labels, number, items.labelValues(index)[0]);
       samples.add(toSample(items.itemShape(), items.format(), features, label, item.flip()));
     }
     return samples;
@@ -53,7 +53,10 @@ public final class ItemSampler {
     List<Integer> chosen =
         manifest.preparation() instanceof SeriesPreparation
             ? RecordingSamples.choose(
-                IntStream.range(0, chunk.items()).map(chunk::label).toArray(), manifest.classes())
+                IntStream.range(0, chunk.items())
+                    .mapToDouble(i -> chunk.labelValue(i, 0))
+                    .toArray(),
+                manifest.classes())
             : IntStream.range(0, Math.min(MAX_SAMPLES, chunk.items())).boxed().toList();
     for (int i : chosen) {
       samples.add(sample(chunk, i, manifest));
@@ -74,7 +77,8 @@ public final class ItemSampler {
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
     String label =
-        labelText(manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.label(index));
+        labelText(
+            manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.labelValue(index, 0));
     if (manifest.preparation() instanceof SeriesPreparation series) {
       return RecordingSamples.of(label, series, chunk.content(index).numbers());
     }
@@ -90,8 +94,8 @@ public final class ItemSampler {
         : sample;
   }
 
-  private static String labelText(List<String> labels, @Nullable NumberLabel number, int label) {
-    return number == null ? labels.get(label) : number.levels().textOf(label);
+  private static String labelText(List<String> labels, @Nullable NumberLabel number, double label) {
+    return number == null ? labels.get((int) label) : number.textOf(label);
   }
 
   /** Adds the texts, and shows their lengths as people count them. */

@@ -127,7 +127,7 @@ public final class EncodedDataset implements SharedJobs {
           IntStream.range(from, Math.min(end, from + together)).mapToObj(chunk::content).toList();
       float[][] embeddings = embedder(step).embed(items);
       for (int i = 0; i < items.size(); i++) {
-        records.putShort((short) chunk.label(from + i));
+        chunk.copyLabel(from + i, records);
         for (float number : embeddings[i]) {
           records.putFloat(number);
         }

@@ -5,7 +5,9 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.EmbeddingTable;
@@ -37,7 +39,11 @@ public final class StoredEmbeddings {
     this.manifest = manifest;
     this.embedding = embedding;
     this.codec =
-        new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, manifest.labelLimit());
+        new ChunkCodec(
+            ItemShape.of(embedding.size()),
+            NumberFormat.FLOAT,
+            TextSlots.NONE,
+            LabelCodec.of(manifest));
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }
 

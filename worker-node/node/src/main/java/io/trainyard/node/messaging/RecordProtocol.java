@@ -1,6 +1,7 @@
 package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Hyperparameters;
@@ -9,13 +10,18 @@ import io.trainyard.contract.telemetry.Task;
 /**
  * Determines the lowest protocol version whose nodes understand a record. Nodes of version 1 ignore
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
+ * Workers before version 3 would misread labels that are stored as floats.
  */
 final class RecordProtocol {
   private static final int WITH_SEARCHES = 2;
+  private static final int WITH_FLOAT_LABELS = 3;
 
   private RecordProtocol() {}
 
   static int of(Object value) {
+    if (value instanceof Task task && task.spec().predict() == LabelKind.NUMBER) {
+      return WITH_FLOAT_LABELS;
+    }
     boolean newer =
         (value instanceof Submitted event
                 && (event.trial() != null || hasAdditional(event.spec().hyperparameters())))

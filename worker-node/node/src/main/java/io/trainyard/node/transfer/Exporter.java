@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * of metrics in memory, whatever the size. Blocking; safe for use by any thread.
  */
 public final class Exporter {
+  private static final int FORMAT_WITHOUT_FLOAT_LABELS = 2;
+
   private final Supplier<RunRegistry> registry;
   private final ExportSource source;
   private final Cluster cluster;
@@ -113,13 +115,19 @@ public final class Exporter {
     }
     writer.finish(
         new ExportIndex(
-            ExportIndex.FORMAT,
+            formatFor(datasets.keySet()),
             cluster.version(),
             cluster.id(),
             at,
             List.copyOf(runs.keySet()),
             List.copyOf(datasets.keySet()),
             writer.entries()));
+  }
+
+  /** The oldest format that holds these datasets, so that older versions import what they can. */
+  private int formatFor(Collection<String> datasets) {
+    boolean floats = datasets.stream().anyMatch(id -> source.manifest(id).labelFloats() != null);
+    return floats ? ExportIndex.FORMAT : FORMAT_WITHOUT_FLOAT_LABELS;
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

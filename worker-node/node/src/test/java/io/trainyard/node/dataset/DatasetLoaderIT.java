@@ -154,7 +154,7 @@ class DatasetLoaderIT {
     Batch batch = new Batch(1, IntStream.range(0, 28 * 28).toArray());
     try (stream) {
       while (stream.next(batch)) {
-        hashes.add(31 * Arrays.hashCode(batch.features()) + batch.labels()[0]);
+        hashes.add(31 * Arrays.hashCode(batch.features()) + batch.classOf(0));
       }
     }
     return hashes;

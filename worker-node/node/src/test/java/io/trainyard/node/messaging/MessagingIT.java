@@ -315,7 +315,7 @@ class MessagingIT {
       ProducerRecord<String, byte[]> record =
           new ProducerRecord<>(
               Topics.JOURNAL.topicName(), 0, null, "{}".getBytes(StandardCharsets.UTF_8));
-      record.headers().add(RecordCodec.HEADER, "3".getBytes(StandardCharsets.US_ASCII));
+      record.headers().add(RecordCodec.HEADER, "4".getBytes(StandardCharsets.US_ASCII));
 
       long offset = producer.send(record).get().offset();
 

@@ -2,6 +2,7 @@ package io.trainyard.node.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Hyperparameters;
@@ -33,6 +34,14 @@ class RecordProtocolTest {
     assertThat(RecordProtocol.of(new Task("a", 1, WITH_DROPOUT, "d", 7))).isEqualTo(2);
     assertThat(RecordProtocol.of(new Submitted("a", USUAL, "hash", null, null, null, trial)))
         .isEqualTo(2);
+  }
+
+  @Test
+  void olderWorkersFollowARunOfNumbersButDoNotTrainIt() {
+    RunSpec numbers = USUAL.withPredict(LabelKind.NUMBER);
+
+    assertThat(RecordProtocol.of(Submitted.of("a", numbers, "hash"))).isEqualTo(1);
+    assertThat(RecordProtocol.of(new Task("a", 1, numbers, "d", 7))).isEqualTo(3);
   }
 
   @Test

@@ -75,8 +75,8 @@ class HostileExportTest {
   void rejectsANewerFormat() throws IOException {
     ExportIndex newer =
         new ExportIndex(
-            3, "9", "there", index.exportedAt(), index.runs(), List.of(), index.entries());
-    assertRefused(write(newer, Deflater.NO_COMPRESSION), "has format 3, but this Trainyard");
+            4, "9", "there", index.exportedAt(), index.runs(), List.of(), index.entries());
+    assertRefused(write(newer, Deflater.NO_COMPRESSION), "has format 4, but this Trainyard");
   }
 
   @Test

@@ -1,0 +1,122 @@
+package io.trainyard.data.item;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
+import java.nio.ByteBuffer;
+
+/**
+ * The bytes of a label in a chunk. Everywhere else, a label is its values: the index of a class, or
+ * numbers in their own unit.
+ */
+public sealed interface LabelCodec {
+  /** The codec of a stored dataset. */
+  static LabelCodec of(DatasetManifest manifest) {
+    if (manifest.labelFloats() != null) {
+      return new Floats(manifest.labelFloats());
+    }
+    NumberLabel number = NumberLabel.of(manifest.preparation());
+    return number == null ? new ClassIndex(manifest.classes()) : new Level(number.levels());
+  }
+
+  /** How many values a label has. */
+  default int values() {
+    return 1;
+  }
+
+  int bytes();
+
+  void write(double[] values, ByteBuffer into);
+
+  /** One value of the label that starts at this position of a chunk. */
+  double read(ByteBuffer chunk, int position, int value);
+
+  /** Whether a label can have this value. */
+  boolean allows(double value);
+
+  /** The class of a label with this first value; numbers count as one class. */
+  default int classOf(double value) {
+    return 0;
+  }
+
+  /** The index of a class, in two bytes. */
+  record ClassIndex(int classes) implements LabelCodec {
+    @Override
+    public int bytes() {
+      return Character.BYTES;
+    }
+
+    @Override
+    public void write(double[] values, ByteBuffer into) {
+      into.putChar((char) values[0]);
+    }
+
+    @Override
+    public double read(ByteBuffer chunk, int position, int value) {
+      return chunk.getChar(position);
+    }
+
+    @Override
+    public boolean allows(double value) {
+      return value < classes;
+    }
+
+    @Override
+    public int classOf(double value) {
+      return (int) value;
+    }
+  }
+
+  /** Numbers as 64-bit floats, which hold each value exactly as it was read. */
+  record Floats(int values) implements LabelCodec {
+    public Floats {
+      if (values < 1 || values > ChunkSize.MAX_BYTES / Double.BYTES) {
+        throw new IllegalArgumentException("a label cannot have " + values + " values");
+      }
+    }
+
+    @Override
+    public int bytes() {
+      return values * Double.BYTES;
+    }
+
+    @Override
+    public void write(double[] label, ByteBuffer into) {
+      for (int i = 0; i < values; i++) {
+        into.putDouble(label[i]);
+      }
+    }
+
+    @Override
+    public double read(ByteBuffer chunk, int position, int value) {
+      return chunk.getDouble(position + value * Double.BYTES);
+    }
+
+    @Override
+    public boolean allows(double value) {
+      return Math.abs(value) <= NumberLabel.MAX_VALUE;
+    }
+  }
+
+  /** A number as the nearest of 65,536 levels, in two bytes. Only older datasets have it. */
+  record Level(NumberLabel.Levels levels) implements LabelCodec {
+    @Override
+    public int bytes() {
+      return Character.BYTES;
+    }
+
+    @Override
+    public void write(double[] values, ByteBuffer into) {
+      into.putChar((char) levels.levelOf(values[0]));
+    }
+
+    @Override
+    public double read(ByteBuffer chunk, int position, int value) {
+      return levels.valueOf(chunk.getChar(position));
+    }
+
+    @Override
+    public boolean allows(double value) {
+      return true;
+    }
+  }
+}
