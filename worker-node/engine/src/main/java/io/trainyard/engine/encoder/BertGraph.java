@@ -1,5 +1,7 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
+import io.trainyard.engine.encoder.EncoderArchitecture.TextGraph;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -8,6 +10,10 @@ import java.util.List;
 
 /** The transformer of the MiniLM encoders. Its embedding has the direction of the mean token. */
 final class BertGraph {
+  private static final TextGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
+  static final ForTexts MINILM = new ForTexts(6, 256, GRAPH);
+  static final ForTexts MULTILINGUAL_MINILM = new ForTexts(12, 128, GRAPH);
+
   /** Fills a row of tokens behind a text's end. */
   static final long PADDING = -1;
 

@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.EncoderArchitecture.ForPictures;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -9,6 +10,14 @@ import java.util.List;
 final class Dinov2Graph {
   /** The side of the square of pixels that makes a token. */
   static final int PATCH = 14;
+
+  static final ForPictures SMALL =
+      new ForPictures(
+          PATCH,
+          12,
+          11.4,
+          (weights, pictures, rows, columns) ->
+              new Dinov2Graph(weights, rows, columns).add(pictures));
 
   private static final int HEADS = 6;
   private static final float EPSILON = 1e-6f;

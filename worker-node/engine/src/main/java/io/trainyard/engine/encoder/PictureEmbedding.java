@@ -3,6 +3,7 @@ package io.trainyard.engine.encoder;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ChunkSize;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.EncoderArchitecture.ForPictures;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
@@ -44,12 +45,12 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   @Override
   public int itemsPerJob() {
-    return isDinov2() ? 12 : 36;
+    return architecture().itemsPerJob();
   }
 
   @Override
   public double gigaflopsPerItem() {
-    return (isDinov2() ? 11.4 : 3.6) * scaled(0) * scaled(1) / (SIDE * SIDE);
+    return architecture().gigaflops() * scaled(0) * scaled(1) / (SIDE * SIDE);
   }
 
   @Override
@@ -81,10 +82,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     // This also gives a grey picture three channels.
     String centred = layers.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
     String normal = layers.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
-    String embeddings =
-        isDinov2()
-            ? new Dinov2Graph(weights, scaled(0), scaled(1)).add(normal)
-            : new ResNetGraph(weights).add(normal);
+    String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
     return layers.withLength(embeddings, Math.sqrt(size()));
   }
 
@@ -121,12 +119,12 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
 
   /** The length of a side as the encoder sees it. */
   int scaled(int axis) {
-    int step = isDinov2() ? Dinov2Graph.PATCH : 1;
+    int step = architecture().sideStep();
     double share = (double) picture.length(axis) / Math.max(picture.length(0), picture.length(1));
     return Math.max(MIN_SIDE, (int) Math.round(share * SIDE / step) * step);
   }
 
-  private boolean isDinov2() {
-    return encoder == Encoder.DINOV2_SMALL;
+  private ForPictures architecture() {
+    return EncoderArchitecture.of(encoder, ForPictures.class);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.EncoderArchitecture.ForPictures;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.ArrayList;
@@ -7,6 +8,10 @@ import java.util.List;
 
 /** A residual network of basic blocks. Its embedding is the mean of each of its last channels. */
 final class ResNetGraph {
+  static final ForPictures RESNET18 =
+      new ForPictures(
+          1, 36, 3.6, (weights, pictures, rows, columns) -> new ResNetGraph(weights).add(pictures));
+
   private final SafetensorsFile weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;

@@ -1,6 +1,7 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
@@ -43,8 +44,8 @@ final class SentenceEncoder implements AutoCloseable {
 
   /** Adds the encoder to the graph of its weights, and returns the embeddings. */
   static String add(Encoder encoder, SafetensorsFile weights, String ids) {
-    return new EncoderLayers(weights)
-        .withLength(new BertGraph(weights).add(ids), Math.sqrt(encoder.embeddingSize()));
+    String pooled = EncoderArchitecture.of(encoder, ForTexts.class).graph().add(weights, ids);
+    return new EncoderLayers(weights).withLength(pooled, Math.sqrt(encoder.embeddingSize()));
   }
 
   /** Texts of the same padded length go through the encoder together. */

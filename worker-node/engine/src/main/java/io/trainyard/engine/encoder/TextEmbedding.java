@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
 import java.util.List;
@@ -26,7 +27,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
 
   /** How many tokens of a text an encoder reads, as its publisher says. */
   public static int maxTokens(Encoder encoder) {
-    return encoder == Encoder.MINILM ? 256 : 128;
+    return EncoderArchitecture.of(encoder, ForTexts.class).maxTokens();
   }
 
   @Override
@@ -71,7 +72,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
   }
 
   private static double gigaflops(Encoder encoder, TextColumn text) {
-    int layers = encoder == Encoder.MINILM ? 6 : 12;
+    int layers = EncoderArchitecture.of(encoder, ForTexts.class).layers();
     double width = encoder.embeddingSize();
     double tokens = Math.min(maxTokens(encoder), 4 + text.meanBytes() / BYTES_IN_TOKEN);
     return layers * tokens * (24 * width * width + 4 * tokens * width) / 1e9;

@@ -1,0 +1,51 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.encoder.Encoder;
+
+/** The graph and the cost of a pretrained encoder. */
+sealed interface EncoderArchitecture {
+  /** The engine's one list of the encoders. */
+  private static EncoderArchitecture of(Encoder encoder) {
+    return switch (encoder) {
+      case DINOV2_SMALL -> Dinov2Graph.SMALL;
+      case RESNET18 -> ResNetGraph.RESNET18;
+      case MINILM -> BertGraph.MINILM;
+      case MULTILINGUAL_MINILM -> BertGraph.MULTILINGUAL_MINILM;
+    };
+  }
+
+  /** Throws an IllegalArgumentException if the encoder takes something else. */
+  static <T extends EncoderArchitecture> T of(Encoder encoder, Class<T> wanted) {
+    EncoderArchitecture architecture = of(encoder);
+    if (!wanted.isInstance(architecture)) {
+      throw new IllegalArgumentException(encoder.key() + " cannot take these items");
+    }
+    return wanted.cast(architecture);
+  }
+
+  /**
+   * An encoder of pictures.
+   *
+   * @param sideStep the sides of a picture are multiples of so many pixels
+   * @param gigaflops for a square picture
+   */
+  record ForPictures(int sideStep, int itemsPerJob, double gigaflops, PictureGraph graph)
+      implements EncoderArchitecture {}
+
+  /**
+   * A transformer of texts.
+   *
+   * @param maxTokens how many tokens of a text it reads, as its publisher says
+   */
+  record ForTexts(int layers, int maxTokens, TextGraph graph) implements EncoderArchitecture {}
+
+  /** Adds an encoder to the graph of its weights, and returns the embeddings of the pictures. */
+  interface PictureGraph {
+    String add(SafetensorsFile weights, String normalised, int rows, int columns);
+  }
+
+  /** The same for the token ids of texts. */
+  interface TextGraph {
+    String add(SafetensorsFile weights, String ids);
+  }
+}
