@@ -58,11 +58,11 @@ final class ParameterMean implements HelperWorkers.ParameterSink {
     copy(parameters, network.updater(), sum.length() - parameters);
   }
 
-  private void copy(int from, FloatArray target, int count) {
+  private void copy(int from, FloatArray destination, int count) {
     for (int done = 0; done < count; done += BLOCK) {
       int length = Math.min(BLOCK, count - done);
       sum.get(from + done, values, length);
-      target.put(done, values, length);
+      destination.put(done, values, length);
     }
   }
 

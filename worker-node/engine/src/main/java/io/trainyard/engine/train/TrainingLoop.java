@@ -31,8 +31,7 @@ final class TrainingLoop implements RunningTraining {
   private final double previousSeconds;
   private final ValidationHistory validations;
   private final WorkerCounts workers;
-  private final ExplosionDetector explosion;
-  private final FallbackNetwork fallback;
+  private final DivergenceWatch divergence;
 
   TrainingLoop(
       TrainingJob job,
@@ -64,9 +63,7 @@ final class TrainingLoop implements RunningTraining {
     this.validations = new ValidationHistory(job, network);
     this.tally = new TrainingTally(job, validations, curve, listener, steering);
     this.workers = new WorkerCounts(helpers, from.workers());
-    this.explosion =
-        new ExplosionDetector(job.layout().target().guessingLoss(), from.lastLoss(), from.epoch());
-    this.fallback = new FallbackNetwork(network, explosion);
+    this.divergence = new DivergenceWatch(job, network, tally, validations);
   }
 
   private void restore(NetworkState state) {
@@ -95,7 +92,7 @@ final class TrainingLoop implements RunningTraining {
   }
 
   ExplosionDetector explosion() {
-    return explosion;
+    return divergence.explosion();
   }
 
   Network network() {
@@ -123,8 +120,9 @@ final class TrainingLoop implements RunningTraining {
     TrainingProgress from = job.startProgress();
     TrainingProgress.Divergence before = from.divergence();
     boolean inUse = false;
-    try (fallback) {
-      updateFallback(from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
+    try (divergence) {
+      divergence.updateFallback(
+          from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
       TrainingOutcome outcome =
           before == null
               ? epochs.run()
@@ -181,8 +179,9 @@ final class TrainingLoop implements RunningTraining {
     if (test.isEmpty()) {
       return new TrainingOutcome.Stopped(this);
     }
-    if (explosion.isConfirmedBy(test.get())) {
-      return diverged(test.get());
+    Optional<TrainingOutcome> diverged = divergence.checkTest(test.get());
+    if (diverged.isPresent()) {
+      return diverged.get();
     }
     if (splitEvaluator
         .evaluate(
@@ -206,33 +205,6 @@ final class TrainingLoop implements RunningTraining {
         heldOut);
   }
 
-  private TrainingOutcome diverged(EvaluationResult result) {
-    return diverged(tally.iteration(), result.hasDiverged() ? result.loss() : lossAtEndOfCurve());
-  }
-
-  private TrainingOutcome diverged(long at, double loss) {
-    return new TrainingOutcome.Diverged(
-        at, loss, hyperparameters().learningRate(), fallback.asStateAfter(tally, at, loss));
-  }
-
-  /** With two decimals. The error then names the loss that the chart shows. */
-  private double lossAtEndOfCurve() {
-    tally.completeCurve();
-    return Math.rint(tally.reportedLoss() * 100) / 100;
-  }
-
-  private void updateFallback(Optional<EvaluationResult> result) {
-    FloatArray best = validations.bestParameters();
-    if (best == null || fallback.hasRoomForMoments()) {
-      fallback.offer(tally.iteration(), result);
-    }
-    if (best != null) {
-      BestEpoch epoch = validations.best().orElseThrow();
-      long since = (tally.epochsDone() - epoch.epoch()) * job.iterationsPerEpoch();
-      fallback.borrow(tally.iteration() - tally.epoch().iterations() - since, epoch, best);
-    }
-  }
-
   /** Returns an outcome only if the training ended within the epoch. */
   private Optional<TrainingOutcome> runEpoch() throws IOException {
     if (tally.iterationsLeftInEpoch() > 0) {
@@ -242,24 +214,8 @@ final class TrainingLoop implements RunningTraining {
         return outcome;
       }
     }
-    // A ReLU can hide a NaN from the loss.
-    if (!network.liveState().parameters().isFinite()) {
-      return Optional.of(diverged(tally.iteration(), Double.NaN));
-    }
-    boolean lastChance =
-        tally.epochsDone() + 1 >= hyperparameters().epochs() && validations.kept().isEmpty();
-    return explosion.hasExploded(lastChance) && !endsWithBestAnyway()
-        ? Optional.of(diverged(tally.iteration(), lossAtEndOfCurve()))
-        : validate();
-  }
-
-  /** Early stopping then ends a finite explosion, and the run still succeeds with a good model. */
-  private boolean endsWithBestAnyway() {
-    return validations.lastImprovement() != null
-        && validations
-            .kept()
-            .filter(best -> !explosion.isFarAboveGuessing(best.loss()))
-            .isPresent();
+    Optional<TrainingOutcome> diverged = divergence.checkEpoch();
+    return diverged.isPresent() ? diverged : validate();
   }
 
   private Optional<TrainingOutcome> validate() throws IOException {
@@ -272,18 +228,9 @@ final class TrainingLoop implements RunningTraining {
       if (result.isEmpty()) {
         return Optional.of(new TrainingOutcome.Stopped(this));
       }
-      // An epoch of a tiny dataset can end within the spike of the first steps.
-      boolean finiteCounts = tally.iteration() > ExplosionDetector.SPIKE && !endsWithBestAnyway();
-      if (finiteCounts ? explosion.isConfirmedBy(result.get()) : result.get().hasDiverged()) {
-        return Optional.of(diverged(result.get()));
-      }
-      double rate = hyperparameters().learningRate();
-      if (tally.epochsDone() == 0
-          && explosion.hasNotRecovered(tally.epoch(), result.get().loss(), rate)) {
-        // The fallback may be one of the networks that only guess.
-        return Optional.of(
-            new TrainingOutcome.Diverged(
-                tally.iteration(), lossAtEndOfCurve(), rate, Optional.empty()));
+      Optional<TrainingOutcome> diverged = divergence.checkValidation(result.get());
+      if (diverged.isPresent()) {
+        return diverged;
       }
     }
     finishEpoch(result);
@@ -295,7 +242,7 @@ final class TrainingLoop implements RunningTraining {
     network.epochDone();
     epochWatch.reset();
     tally.endEpoch(result, seconds);
-    updateFallback(result);
+    divergence.updateFallback(result);
     listener.checkpointPossible(this, true);
   }
 
@@ -333,18 +280,16 @@ final class TrainingLoop implements RunningTraining {
     curve.roundEnded(learned.get(), epochWatch.seconds());
     for (int i = 0; i < learned.get().size(); i++) {
       LearnedBatch batch = learned.get().get(i);
-      explosion.add(batch.loss());
-      fallback.batchDone(batch.loss());
-      if (!Double.isFinite(batch.loss())) {
-        return Optional.of(diverged(tally.iteration() + 1, batch.loss()));
+      Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
+      if (diverged.isEmpty()) {
+        tally.count(batch, learner.scoreAt(i));
+        diverged = divergence.checkCountedBatch();
       }
-      tally.count(batch, learner.scoreAt(i));
-      if (explosion.hasExploded(false) && !endsWithBestAnyway()) {
-        return Optional.of(diverged(tally.iteration(), lossAtEndOfCurve()));
+      if (diverged.isPresent()) {
+        return diverged;
       }
     }
-    fallback.roundDone(tally.iteration());
-    if (explosion.isCalm() || endsWithBestAnyway()) {
+    if (divergence.roundDone()) {
       listener.checkpointPossible(this, false);
     }
     return Optional.empty();
@@ -378,7 +323,7 @@ final class TrainingLoop implements RunningTraining {
   private void applySteering() {
     for (AppliedSteering steering : tally.applySteering()) {
       if (steering.key() == SteerableHyperparameter.LEARNING_RATE) {
-        fallback.offer(tally.iteration(), Optional.empty());
+        divergence.beforeNewLearningRate();
         network.setLearningRate(steering.value());
       }
     }
