@@ -94,8 +94,7 @@ public record Assessment(
   }
 
   public Assessment withFindings(List<Finding> found) {
-    return new Assessment(
-        estimate, found, classes, curve, points, importance, mistakes, doubtfulLabels, columns);
+    return with(found, points, mistakes, doubtfulLabels, columns, null);
   }
 
   /** Adds the verdict, which the other changes drop. */
@@ -109,28 +108,26 @@ public record Assessment(
                 .map(first -> first.text() + " ")
                 .collect(Collectors.joining())
             + estimate.sentence();
-    return new Assessment(
-        estimate,
-        findings,
-        classes,
-        curve,
-        points,
-        importance,
-        mistakes,
-        doubtfulLabels,
-        columns,
-        words);
+    return with(findings, points, mistakes, doubtfulLabels, columns, words);
   }
 
   /** The figures without the true and predicted values of single items. */
   public Assessment withoutItems() {
-    ItemPage none = ItemPage.EMPTY;
-    return new Assessment(
-        estimate, findings, classes, curve, List.of(), importance, none, none, columns);
+    return with(findings, List.of(), ItemPage.EMPTY, ItemPage.EMPTY, columns, null);
   }
 
   public Assessment withItems(ItemPage worst, ItemPage doubtful, List<String> names) {
+    return with(findings, points, worst, doubtful, names, null);
+  }
+
+  private Assessment with(
+      List<Finding> found,
+      List<NumberErrors.Point> drawn,
+      ItemPage worst,
+      ItemPage doubtful,
+      List<String> names,
+      @Nullable String words) {
     return new Assessment(
-        estimate, findings, classes, curve, points, importance, worst, doubtful, names);
+        estimate, found, classes, curve, drawn, importance, worst, doubtful, names, words);
   }
 }
