@@ -2,78 +2,78 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
-import java.util.Locale;
+import io.trainyard.contract.internal.text.ItemSentences;
+import io.trainyard.contract.internal.text.StoredSentence;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Words what people should know about an import in the language of the window. Thread-safe. */
 public record ImportNoteTexts(Translations texts) {
-  private static final Pattern MORE = Pattern.compile(" and (\\d{1,9}) more$");
+  private static final List<String> MORE = List.of("list.more");
 
   /** How many other items have the same fault. */
-  private static final Pattern LIKE_OTHERS =
-      Pattern.compile("(.*), like (\\d{1,18}) other (line|file)s?", Pattern.DOTALL);
+  private static final List<String> LIKE_OTHERS =
+      List.of("fault.like.line", "fault.like.lines", "fault.like.file", "fault.like.files");
 
-  /** Why a column is left out, after its name. */
-  private static final Pattern REASON = Pattern.compile("\\(it ([^()]+)\\)");
+  /** A list of columns has the note on each in brackets, in lower case and without its period. */
+  private static final Pattern CLAUSE = Pattern.compile("(?<=\\()\\p{Ll}[^()]+(?=\\))");
 
   /** An unknown sentence stays in English. */
   public String of(String sentence) {
-    return ImportNote.find(sentence)
-        .flatMap(
-            found ->
-                texts.find(
-                    "datasets.note." + found.note().name(),
-                    found.values().stream().map(this::readable).toArray()))
-        .orElse(sentence);
+    return find(sentence).orElse(sentence);
   }
 
   /** The place of an invalid item, and why it is invalid. */
   public String of(DatasetFault fault) {
-    return place(fault) + " " + ofFault(fault.why());
+    return new ItemSentences(texts.sentences()).place(fault.file(), fault.line(), fault.column())
+        + " "
+        + ofFault(fault.why());
   }
 
   /** Why an item is invalid, and how many others have the same fault. */
   String ofFault(String why) {
-    Matcher others = LIKE_OTHERS.matcher(why);
-    if (!others.matches()) {
-      return of(why);
-    }
-    boolean files = others.group(3).equals("file");
-    String key = files ? "datasets.fault.files" : "datasets.fault.lines";
-    return of(others.group(1)) + texts.get(key, Long.valueOf(others.group(2)));
+    return withCount(LIKE_OTHERS, why, this::of);
   }
 
-  private String place(DatasetFault fault) {
-    Long line = fault.line();
-    if (line == null) {
-      return fault.file();
-    }
-    // Programs that show line numbers do not group their digits.
-    String number = line.toString();
-    String column = fault.column();
-    return column == null
-        ? texts.get("datasets.fault.line", fault.file(), number)
-        : texts.get("datasets.fault.column", fault.file(), number, column);
+  private Optional<String> find(String sentence) {
+    return ImportNote.find(sentence)
+        .map(
+            found ->
+                texts
+                    .sentences()
+                    .get(
+                        "note." + found.note(),
+                        found.values().stream().map(this::value).toArray()));
   }
 
-  private Object readable(Object value) {
-    if (!(value instanceof String text)) {
-      return value;
-    }
-    String withReasons = REASON.matcher(text).replaceAll(this::reason);
-    return MORE.matcher(withReasons)
-        .replaceAll(
-            more ->
-                Matcher.quoteReplacement(
-                    texts.get("datasets.note.more", Long.valueOf(more.group(1)))));
+  private Object value(Object value) {
+    return value instanceof String text
+        ? withCount(MORE, text, list -> CLAUSE.matcher(list).replaceAll(this::clause))
+        : value;
   }
 
-  private String reason(MatchResult match) {
-    String reason = of("It " + match.group(1) + ".");
-    String clause =
-        reason.substring(0, 1).toLowerCase(Locale.ROOT) + reason.substring(1, reason.length() - 1);
-    return Matcher.quoteReplacement("(" + clause + ")");
+  /** Words a text that may end with a count in the form of one of the keys. */
+  private String withCount(List<String> keys, String text, UnaryOperator<String> beginning) {
+    for (String key : keys) {
+      List<Object> parts = new StoredSentence(key).read(text).orElse(null);
+      if (parts != null) {
+        return texts.sentences().get(key, beginning.apply(parts.get(0).toString()), parts.get(1));
+      }
+    }
+    return beginning.apply(text);
+  }
+
+  private String clause(MatchResult match) {
+    String english = match.group();
+    return Matcher.quoteReplacement(
+        find(Character.toUpperCase(english.charAt(0)) + english.substring(1) + ".")
+            .map(
+                note ->
+                    Character.toLowerCase(note.charAt(0)) + note.substring(1, note.length() - 1))
+            .orElse(english));
   }
 }

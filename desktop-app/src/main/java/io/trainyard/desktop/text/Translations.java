@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.text.Sentences;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.Map;
@@ -17,15 +18,22 @@ public final class Translations {
 
   private final Language language;
   private final LocalFormats formats;
+  private final Sentences sentences;
   private final Map<String, ResourceBundle> bundles = new ConcurrentHashMap<>();
 
   public Translations(Language language) {
     this.language = language;
+    this.sentences = Sentences.forWindow(language.locale());
     this.formats = new LocalFormats(this);
   }
 
   public Language language() {
     return language;
+  }
+
+  /** What the cluster says, which the window shares with the other clients. */
+  public Sentences sentences() {
+    return sentences;
   }
 
   public LocalFormats formats() {

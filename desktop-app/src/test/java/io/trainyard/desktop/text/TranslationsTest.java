@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class TranslationsTest {
   private static final Path BUNDLES = Path.of("src/main/resources/io/trainyard/desktop/text");
+  private static final Path CATALOGUE =
+      Path.of("../worker-node/contract/src/main/resources/io/trainyard/contract/internal/text");
   private static final Path SOURCES = Path.of("src/main/java");
   private static final Pattern LITERAL = Pattern.compile("\"([a-z]+\\.[A-Za-z0-9._-]*)\"");
 
@@ -32,6 +34,7 @@ class TranslationsTest {
   @Test
   void everyKeyThatIsUsedExists() throws IOException {
     Set<String> known = keys(".properties");
+    known.addAll(load(CATALOGUE.resolve("sentences.properties")).stringPropertyNames());
     Set<String> areas = known.stream().map(TranslationsTest::area).collect(Collectors.toSet());
     Set<String> missing =
         literals().stream()
@@ -66,7 +69,9 @@ class TranslationsTest {
     Pattern ofServices =
         Pattern.compile("services\\..*|reason\\.(KAFKA|CASSANDRA|REDIS|COPIES)_.*");
     for (String ending : List.of(".properties", "_de.properties")) {
-      for (Path file : bundles(ending)) {
+      Set<Path> files = new TreeSet<>(bundles(ending));
+      files.add(CATALOGUE.resolve("sentences" + ending));
+      for (Path file : files) {
         assertThat(load(file).entrySet())
             .filteredOn(text -> !ofServices.matcher((String) text.getKey()).matches())
             .noneMatch(text -> internal.matcher((String) text.getValue()).find());

@@ -26,12 +26,16 @@ final class JavaApi {
   private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
   private static final Set<String> OF_EVERY_ENUM = Set.of("values", "valueOf");
 
+  /** Public only because other modules of Trainyard use it. */
+  private static final String INTERNAL = "io.trainyard.contract.internal.";
+
   private JavaApi() {}
 
-  /** The API of all classes in these packages and their subpackages. */
+  /** The API of all classes in these packages and their subpackages, except internal ones. */
   static NavigableSet<String> ofPackages(String... packages) {
     return new ClassFileImporter()
         .importPackages(packages).stream()
+            .filter(type -> !type.getName().startsWith(INTERNAL))
             .map(JavaClass::reflect)
             .flatMap(JavaApi::lines)
             .collect(Collectors.toCollection(TreeSet::new));

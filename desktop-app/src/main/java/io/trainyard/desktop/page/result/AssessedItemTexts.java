@@ -15,7 +15,7 @@ record AssessedItemTexts(Translations texts) {
       // Programs that show line numbers do not group their digits.
       return file == null
           ? texts.get("result.item.line", line.toString())
-          : texts.get("datasets.fault.line", file, line.toString());
+          : texts.sentences().get("fault.line", file, line.toString());
     } else if (file != null) {
       return file;
     }

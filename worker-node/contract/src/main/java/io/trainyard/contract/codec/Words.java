@@ -1,5 +1,6 @@
 package io.trainyard.contract.codec;
 
+import io.trainyard.contract.internal.text.StoredSentence;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -43,7 +44,8 @@ public final class Words {
   /** Like {@link #some}, where only the first entries are known and how many there are. */
   public static String first(List<String> first, long total) {
     long more = total - first.size();
-    return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");
+    String named = String.join(", ", first);
+    return more > 0 ? new StoredSentence("list.more").fill(named, more) : named;
   }
 
   /** Whether a character cannot move the cursor, end a line or change the text direction. */

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.text.ItemSentences;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +32,6 @@ public record DatasetFault(String file, @Nullable Long line, @Nullable String co
 
   /** The place of the fault as readable text. */
   public String place() {
-    if (line == null) {
-      return file;
-    }
-    return column == null ? file + " line " + line : file + " line " + line + ", column " + column;
+    return ItemSentences.PLAIN.place(file, line, column);
   }
 }

@@ -3,7 +3,15 @@ package io.trainyard.contract.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote.Found;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +29,25 @@ class ImportNoteTest {
               assertThat(found.note()).isEqualTo(note);
               assertThat(note.sentence(found.values().toArray())).isEqualTo(sentence);
             });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsTheEnglishThatReleasedClientsMatch(ImportNote note) throws IOException {
+    Properties released = new Properties();
+    try (InputStream file = ImportNoteTest.class.getResourceAsStream("released-notes.properties")) {
+      released.load(file);
+    }
+    String format = Objects.requireNonNull(released.getProperty(note.name()), "Add the new note.");
+    List<Object> values = new ArrayList<>();
+    for (Matcher place = Pattern.compile("%[ds]").matcher(format); place.find(); ) {
+      long number = 1_234_567L + values.size();
+      values.add(place.group().equals("%d") ? number : "it's “{0}” $1 \\E <plain>" + number);
+    }
+    String sentence = String.format(Locale.ROOT, format, values.toArray());
+
+    assertThat(note.sentence(values.toArray())).isEqualTo(sentence);
+    assertThat(ImportNote.find(sentence)).contains(new Found(note, values));
   }
 
   @Test

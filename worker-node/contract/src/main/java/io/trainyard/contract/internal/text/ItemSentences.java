@@ -1,0 +1,19 @@
+package io.trainyard.contract.internal.text;
+
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the words about a single item by what is known of it. */
+public record ItemSentences(Sentences sentences) {
+  public static final ItemSentences PLAIN = new ItemSentences(Sentences.PLAIN);
+
+  /** Such as "iris.csv line 7, column species". */
+  public String place(String file, @Nullable Long line, @Nullable String column) {
+    if (line == null) {
+      return file;
+    }
+    // Programs that show line numbers do not group their digits.
+    return column == null
+        ? sentences.get("fault.line", file, line.toString())
+        : sentences.get("fault.column", file, line.toString(), column);
+  }
+}
