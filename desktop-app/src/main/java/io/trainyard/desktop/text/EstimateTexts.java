@@ -29,17 +29,17 @@ public record EstimateTexts(Translations texts) {
 
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
-    return words("result.expect.", estimate);
+    return words("verdict.expect.", estimate);
   }
 
   /** "Always guessing gives 20 %." */
   public String baseline(Estimate estimate) {
-    return words("result.baseline.", estimate);
+    return words("verdict.baseline.", estimate);
   }
 
   /** "91 % (86 to 95)", for tables. */
   public String brief(Estimate estimate) {
-    return words("result.brief.", estimate);
+    return words("verdict.brief.", estimate);
   }
 
   /** "91 %" or "12,400", below a heading that names the metric. */
@@ -71,27 +71,25 @@ public record EstimateTexts(Translations texts) {
   public String figure(@Nullable Estimate estimate, @Nullable Score tested) {
     return estimate == null
         ? ScoreTexts.usual(texts).value(tested)
-        : words("result.figure.", estimate);
+        : words("verdict.figure.", estimate);
   }
 
   private String words(String key, Estimate estimate) {
     RoundedEstimate rounded = estimate.rounded();
-    return texts.get(
-        key + rounded.metric().word(),
-        Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
-            .map(figure -> RoundedEstimate.text(figure, texts.locale()))
-            .toArray());
+    return texts
+        .sentences()
+        .get(
+            key + rounded.metric().word(),
+            Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
+                .map(figure -> RoundedEstimate.text(figure, texts.locale()))
+                .toArray());
   }
 
   /** A finding that this version does not know stays in English. */
   public String finding(Finding finding) {
-    try {
-      return texts
-          .find("result.finding." + finding.code(), finding.values().toArray())
-          .orElse(finding.text());
-    } catch (IllegalArgumentException e) {
-      // An imported run may have values of another type than its code.
-      return finding.text();
-    }
+    return texts
+        .sentences()
+        .find("finding." + finding.code(), finding.values().toArray())
+        .orElse(finding.text());
   }
 }

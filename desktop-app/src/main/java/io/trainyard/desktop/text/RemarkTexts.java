@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.text.ItemSentences;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.UnfamiliarCell;
 import java.util.List;
@@ -16,19 +17,13 @@ public record RemarkTexts(Translations texts) {
     List<UnfamiliarCell> cells =
         Objects.requireNonNullElse(prediction.unfamiliarCells(), List.of());
     return Stream.concat(
-            Stream.of(texts.get("models.unfamiliar")), cells.stream().map(this::reason))
+            Stream.of(texts.sentences().get("unfamiliar.item")), cells.stream().map(this::reason))
         .toList();
   }
 
   private String reason(UnfamiliarCell cell) {
-    return cell.value() == null
-        ? texts.get("models.unfamiliar.word", cell.column())
-        : texts.get(
-            "models.unfamiliar.range",
-            cell.column(),
-            cell.value(),
-            String.valueOf(cell.lowest()),
-            String.valueOf(cell.highest()));
+    return new ItemSentences(texts.sentences())
+        .unfamiliarCell(cell.column(), cell.value(), cell.lowest(), cell.highest());
   }
 
   /** About cells that were unreadable or filled. */

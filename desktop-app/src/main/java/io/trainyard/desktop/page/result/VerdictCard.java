@@ -50,7 +50,7 @@ final class VerdictCard extends VBox {
     getChildren()
         .add(
             estimate == null
-                ? LabelFactory.wrapped(texts.get("result.noEstimate"), "medium")
+                ? LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium")
                 : verdict(estimate));
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())

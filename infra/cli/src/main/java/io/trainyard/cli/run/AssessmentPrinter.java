@@ -7,6 +7,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -57,7 +58,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
     Estimate estimate = assessment.estimate();
     if (estimate == null) {
-      sentence("No item was held out, so nothing tells how good the model is.");
+      sentence(Sentences.PLAIN.get("verdict.none"));
     } else {
       sentence(output.style().bold(estimate.sentence()));
       warnings(estimate).forEach(text -> sentence(output.style().caution(Words.safe(text))));
@@ -75,7 +76,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
     List<String> warnings = new ArrayList<>();
     if (!estimate.beatsBaseline()) {
-      warnings.add("The score is not clearly better than that of guessing.");
+      warnings.add(Sentences.PLAIN.get("verdict.nearChance"));
     }
     List<String> never =
         assessment.classes().stream()

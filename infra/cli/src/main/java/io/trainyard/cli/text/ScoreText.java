@@ -1,10 +1,10 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
-import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,19 +38,20 @@ public final class ScoreText {
 
   /** {@code 91 %} or {@code 12,400}: no more digits than the estimate supports. */
   public static String rounded(Estimate estimate) {
-    RoundedEstimate rounded = estimate.rounded();
-    return figure(rounded.value()) + (rounded.metric().isShare() ? " %" : "");
+    return words("verdict.figure.", estimate.rounded());
   }
 
   /** {@code 91 % (86 to 95)}. */
   public static String withInterval(Estimate estimate) {
-    RoundedEstimate rounded = estimate.rounded();
-    return "%s (%s to %s)"
-        .formatted(rounded(estimate), figure(rounded.low()), figure(rounded.high()));
+    return words("verdict.brief.", estimate.rounded());
   }
 
-  private static String figure(BigDecimal figure) {
-    return RoundedEstimate.text(figure, Locale.US);
+  private static String words(String key, RoundedEstimate rounded) {
+    return Sentences.PLAIN.get(
+        key + rounded.metric().word(),
+        Stream.of(rounded.value(), rounded.low(), rounded.high())
+            .map(figure -> RoundedEstimate.text(figure, Locale.US))
+            .toArray());
   }
 
   /** The title of a column with scores of these metrics. */

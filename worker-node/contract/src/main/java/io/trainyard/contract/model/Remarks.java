@@ -1,5 +1,6 @@
 package io.trainyard.contract.model;
 
+import io.trainyard.contract.internal.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,6 @@ public final class Remarks {
 
   /** The column with the sentences about a row. */
   public static final String NOTES = "notes";
-
-  private static final String UNLIKE = "Unlike the training data";
 
   private Remarks() {}
 
@@ -29,9 +28,10 @@ public final class Remarks {
       @Nullable List<String> notes) {
     List<String> sentences = new ArrayList<>();
     if (cells != null) {
-      cells.forEach(cell -> sentences.add(UNLIKE + ": " + cell.reason() + "."));
+      cells.forEach(
+          cell -> sentences.add(Sentences.PLAIN.get("unfamiliar.because", cell.reason())));
     } else if (Boolean.TRUE.equals(unfamiliar)) {
-      sentences.add(UNLIKE + ", so the answer may be wrong however sure it looks.");
+      sentences.add(Sentences.PLAIN.get("unfamiliar.item"));
     }
     if (notes != null) {
       sentences.addAll(notes);

@@ -1,6 +1,7 @@
 package io.trainyard.contract.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.text.ItemSentences;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,6 @@ public record UnfamiliarCell(
 
   /** Such as "length 5000; trained on 0.7 to 6.4". */
   public String reason() {
-    return value == null
-        ? column + " has an unknown word"
-        : "%s %s; trained on %s to %s".formatted(column, value, lowest, highest);
+    return ItemSentences.PLAIN.unfamiliarCell(column, value, lowest, highest);
   }
 }

@@ -1,9 +1,11 @@
 package io.trainyard.contract.score;
 
+import io.trainyard.contract.internal.text.Sentences;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * An estimate with no more digits than its interval supports; an accuracy is in percent. The ends
@@ -60,16 +62,10 @@ public record RoundedEstimate(
   }
 
   String sentence() {
-    String pattern =
-        metric.isShare()
-            ? "Expect about %s %% right (%s to %s). Always guessing gives %s %%."
-            : "Expect to be off by about %s on average (%s to %s). Always guessing the median is off by %s.";
-    return String.format(
-        Locale.ROOT,
-        pattern,
-        text(value, Locale.US),
-        text(low, Locale.US),
-        text(high, Locale.US),
-        text(baseline, Locale.US));
+    Object[] figures =
+        Stream.of(value, low, high, baseline).map(one -> text(one, Locale.US)).toArray();
+    return Sentences.PLAIN.get("verdict.expect." + metric.word(), figures)
+        + " "
+        + Sentences.PLAIN.get("verdict.baseline." + metric.word(), figures);
   }
 }

@@ -16,4 +16,17 @@ public record ItemSentences(Sentences sentences) {
         ? sentences.get("fault.line", file, line.toString())
         : sentences.get("fault.column", file, line.toString(), column);
   }
+
+  /**
+   * Such as "length 5000; trained on 0.7 to 6.4".
+   *
+   * @param value null for a word that the training data did not have
+   */
+  public String unfamiliarCell(
+      String column, @Nullable String value, @Nullable String lowest, @Nullable String highest) {
+    return value == null
+        ? sentences.get("unfamiliar.word", column)
+        : sentences.get(
+            "unfamiliar.range", column, value, String.valueOf(lowest), String.valueOf(highest));
+  }
 }

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.score.FindingCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ class SentencesTest {
   @Test
   void eachCodeHasATextAndEachTextACode() throws IOException {
     assertKeysAre("note.", ImportNote.values());
+    assertKeysAre("finding.", FindingCode.values());
   }
 
   @Test
