@@ -88,11 +88,6 @@ public final class ReasonTexts {
 
   /** The text of a code; empty if this version does not know it or its values. */
   public static Optional<String> text(Translations texts, CodedReason reason) {
-    try {
-      return texts.find("reason." + reason.code(), new ReasonValues(texts).of(reason));
-    } catch (IllegalArgumentException e) {
-      // An imported run may have values of another type than its code; its sentence stays.
-      return Optional.empty();
-    }
+    return texts.sentences().find("reason." + reason.code(), new ReasonValues(texts).of(reason));
   }
 }

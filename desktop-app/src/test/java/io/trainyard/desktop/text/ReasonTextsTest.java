@@ -11,54 +11,12 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.SampleRuns;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class ReasonTextsTest {
   private static final Translations ENGLISH = new Translations(Language.ENGLISH);
   private static final Translations GERMAN = new Translations(Language.GERMAN);
-
-  /** One of their values is an English text, which German texts leave out. */
-  private static final Set<ReasonCode> WITH_ENGLISH_VALUE =
-      EnumSet.of(ReasonCode.STOPPED_BY_SEARCH, ReasonCode.NO_TABLE, ReasonCode.INVALID_IDX_FILE);
-
-  @ParameterizedTest
-  @EnumSource(Language.class)
-  void everyCodeHasAText(Language language) {
-    Translations texts = new Translations(language);
-
-    assertThat(Arrays.stream(ReasonCode.values()).map(code -> "reason." + code.name()))
-        .allMatch(key -> texts.find(key).isPresent());
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void bothLanguagesShowTheSameValues(ReasonCode code) {
-    Set<String> english = placeholders(ENGLISH, code);
-    Set<String> german = placeholders(GERMAN, code);
-
-    if (WITH_ENGLISH_VALUE.contains(code)) {
-      assertThat(english).hasSize(german.size() + 1).containsAll(german);
-    } else {
-      assertThat(german).isEqualTo(english);
-    }
-  }
-
-  /** The numbers in braces. */
-  private static Set<String> placeholders(Translations texts, ReasonCode code) {
-    return Pattern.compile("\\{(\\d)")
-        .matcher(texts.get("reason." + code))
-        .results()
-        .map(match -> match.group(1))
-        .collect(Collectors.toSet());
-  }
 
   @Test
   void wordsServiceProblemsInTheLanguageOfTheWindow() {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.error;
 
+import io.trainyard.contract.internal.text.Sentences;
 import java.util.List;
 
 /**
@@ -16,5 +17,13 @@ public record CodedReason(String code, List<Object> values) {
 
   public static CodedReason of(ReasonCode code, Object... values) {
     return new CodedReason(code.name(), List.of(values));
+  }
+
+  /**
+   * The text of a code of this version in English. The sentence that comes with a reason can be
+   * more specific, so clients should show that one.
+   */
+  public String sentence() {
+    return Sentences.PLAIN.get("reason." + code, values.toArray());
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.score.FindingCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,16 @@ class SentencesTest {
   private static final Sentences GERMAN = Sentences.forWindow(Locale.GERMAN);
 
   /** Arguments that are English words, which the German text leaves out. */
-  private static final Map<String, String> ENGLISH_ARGUMENT = Map.of("note.CELL_UNREADABLE", "2");
+  private static final Map<String, String> ENGLISH_ARGUMENT =
+      Map.of(
+          "note.CELL_UNREADABLE",
+          "2",
+          "reason.STOPPED_BY_SEARCH",
+          "0",
+          "reason.NO_TABLE",
+          "1",
+          "reason.INVALID_IDX_FILE",
+          "2");
 
   @Test
   void bothLanguagesHaveTheSameKeys() throws IOException {
@@ -33,6 +43,7 @@ class SentencesTest {
   void eachCodeHasATextAndEachTextACode() throws IOException {
     assertKeysAre("note.", ImportNote.values());
     assertKeysAre("finding.", FindingCode.values());
+    assertKeysAre("reason.", ReasonCode.values());
   }
 
   @Test
