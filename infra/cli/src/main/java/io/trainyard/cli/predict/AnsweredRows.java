@@ -3,11 +3,8 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Csv;
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
@@ -74,7 +71,7 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
     List<Integer> shown = shownColumns(preparation, columns.subList(0, own));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
     // Times differ in their last digits, which a shortened column would lose.
-    Set<String> whole = preparation instanceof SeriesPreparation ? Set.of("from", "to") : Set.of();
+    Set<String> whole = preparation == null ? Set.of() : preparation.timeColumns();
     shown.stream()
         .map(columns::get)
         .forEach(name -> titles.add(whole.contains(name) ? name : "~" + name));
@@ -101,22 +98,13 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
     return probability.isEmpty() ? "" : QuantityFormat.percent(Double.parseDouble(probability));
   }
 
-  /**
-   * The class, if the table has it, then columns that the model does not use, such as names and
-   * ids, then others; in the order of the table.
-   */
+  /** The columns that name a row best, then others; in the order of the table. */
   private List<Integer> shownColumns(@Nullable Preparation preparation, List<String> original) {
     Set<String> wanted = new LinkedHashSet<>();
-    if (preparation instanceof TablePreparation table) {
-      if (table.classColumn() != null) {
-        wanted.add(table.classColumn());
-      }
-      table.texts().forEach(text -> wanted.add(text.name()));
-      List<String> inputs = table.inputs().stream().map(InputColumn::name).toList();
-      original.stream().filter(name -> !inputs.contains(name)).forEach(wanted::add);
+    if (preparation != null) {
+      wanted.addAll(preparation.namingColumns(original));
     }
     wanted.addAll(original);
-    wanted.retainAll(original);
     List<String> chosen = wanted.stream().limit(SHOWN_COLUMNS).toList();
     return IntStream.range(0, original.size())
         .filter(column -> chosen.contains(original.get(column)))

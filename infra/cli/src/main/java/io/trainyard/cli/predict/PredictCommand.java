@@ -11,7 +11,8 @@ import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.TextFiles;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
@@ -185,8 +186,9 @@ public final class PredictCommand extends JsonLinesCommand {
   }
 
   private static String textColumn(ModelInputs model) {
-    if (model.preparation() instanceof TablePreparation table && table.texts().size() == 1) {
-      return table.texts().get(0).name();
+    Preparation preparation = model.anyPreparation();
+    if (preparation != null && preparation.texts().size() == 1) {
+      return preparation.texts().get(0).name();
     }
     throw new UsageException(
         "--text needs a model with exactly one column of texts. Give a file instead.");
@@ -202,23 +204,31 @@ public final class PredictCommand extends JsonLinesCommand {
     }
   }
 
-  private ModelInputs inputs() {
+  private Optional<Preparation> preparation() {
     TrainyardClient client = context.client();
-    return client.models().inputs(ModelLookup.runId(client, model));
+    return Optional.ofNullable(
+        client.models().inputs(ModelLookup.runId(client, model)).anyPreparation());
   }
 
-  /** The model decides what a folder or a .txt file stands for. */
-  private Optional<TextFiles> textFiles() {
-    if (!checked(() -> TextFiles.areAmong(files))) {
-      return Optional.empty();
+  /** The model decides what a folder or a .txt file stands for, and is asked only about those. */
+  private List<FileToClassify> recognisedFiles() {
+    if (checked(() -> FileToClassify.mayHaveRecordings(files))
+        && folderUse(preparation()) == FolderUse.WHOLE) {
+      return checked(() -> FileToClassify.ofRecordings(files));
     }
-    if (!(inputs().preparation() instanceof TablePreparation table)) {
-      return Optional.empty();
-    }
-    if (!table.hasOnlyOneText() && files.stream().anyMatch(Files::isDirectory)) {
+    Optional<Preparation> preparation =
+        checked(() -> TextFiles.areAmong(files)) ? preparation() : Optional.empty();
+    if (folderUse(preparation) == FolderUse.NONE && files.stream().anyMatch(Files::isDirectory)) {
       throw new UsageException("This model takes the rows of a table: give a table, not a folder.");
     }
-    return table.hasOnlyOneText() ? Optional.of(new TextFiles(table)) : Optional.empty();
+    Optional<TextFiles> textFiles =
+        preparation.flatMap(Preparation::textFileTable).map(TextFiles::new);
+    return checked(
+        () -> textFiles.isPresent() ? textFiles.get().of(files) : FileToClassify.of(files));
+  }
+
+  private static FolderUse folderUse(Optional<Preparation> preparation) {
+    return preparation.map(Preparation::folderUse).orElse(FolderUse.ITEM_FILES);
   }
 
   private static <T> T checked(Supplier<T> lookAtFiles) {
@@ -231,17 +241,7 @@ public final class PredictCommand extends JsonLinesCommand {
 
   /** Checks everything that can be wrong before the first prediction. */
   private List<FileToClassify> checkedFiles() {
-    boolean recordings =
-        checked(() -> FileToClassify.mayHaveRecordings(files)) && inputs().series() != null;
-    Optional<TextFiles> textFiles = recordings ? Optional.empty() : textFiles();
-    List<FileToClassify> given =
-        recordings
-            ? checked(() -> FileToClassify.ofRecordings(files))
-            : checked(
-                () ->
-                    textFiles
-                        .map(found -> found.of(files))
-                        .orElseGet(() -> FileToClassify.of(files)));
+    List<FileToClassify> given = recognisedFiles();
     if (output != null) {
       NewFileCheck.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);

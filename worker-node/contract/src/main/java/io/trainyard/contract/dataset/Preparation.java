@@ -2,6 +2,9 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,4 +38,28 @@ public sealed interface Preparation
 
   /** Null if the label is a class. */
   @Nullable NumberLabel numberLabel();
+
+  /** What a folder stands for when a model is asked about it. */
+  enum FolderUse {
+    /** Each file in it is an item. */
+    ITEM_FILES,
+    /** It is sent as a whole, like an archive, and the master finds the items in it. */
+    WHOLE,
+    /** The items are the rows of one file. */
+    NONE
+  }
+
+  FolderUse folderUse();
+
+  /** The columns of sentences that the network learns from. */
+  List<TextColumn> texts();
+
+  /** The table of texts, if an item is one text and nothing else, so that a file can be one. */
+  Optional<TablePreparation> textFileTable();
+
+  /** Those columns of a table of answers that tell best which row is which, the best first. */
+  List<String> namingColumns(List<String> answered);
+
+  /** The columns with times that the master adds to a table of answers. */
+  Set<String> timeColumns();
 }

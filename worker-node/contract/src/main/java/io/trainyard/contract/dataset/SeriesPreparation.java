@@ -2,6 +2,8 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,31 @@ public record SeriesPreparation(
     return at == before
         ? values[before]
         : values[before] + (at - before) * (values[before + 1] - values[before]);
+  }
+
+  @Override
+  public FolderUse folderUse() {
+    return FolderUse.WHOLE;
+  }
+
+  @Override
+  public List<TextColumn> texts() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<TablePreparation> textFileTable() {
+    return Optional.empty();
+  }
+
+  @Override
+  public List<String> namingColumns(List<String> answered) {
+    return List.of();
+  }
+
+  @Override
+  public Set<String> timeColumns() {
+    return Set.of("from", "to");
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.trainyard.contract.dataset;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +103,35 @@ public record TablePreparation(
     inputs.forEach(input -> features.addAll(input.features()));
     texts.forEach(text -> features.add(text.lengthFeature()));
     return features;
+  }
+
+  @Override
+  public FolderUse folderUse() {
+    return hasOnlyOneText() ? FolderUse.ITEM_FILES : FolderUse.NONE;
+  }
+
+  @Override
+  public Optional<TablePreparation> textFileTable() {
+    return hasOnlyOneText() ? Optional.of(this) : Optional.empty();
+  }
+
+  @Override
+  public List<String> namingColumns(List<String> answered) {
+    // The class, the texts, then what the model does not use, such as names and ids.
+    List<String> used = inputs.stream().map(InputColumn::name).toList();
+    return Stream.of(
+            Stream.ofNullable(classColumn),
+            texts.stream().map(TextColumn::name),
+            answered.stream().filter(name -> !used.contains(name)))
+        .flatMap(names -> names)
+        .filter(answered::contains)
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public Set<String> timeColumns() {
+    return Set.of();
   }
 
   @Override
