@@ -1,6 +1,5 @@
 package io.trainyard.desktop.choice;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -9,6 +8,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.kind.all.KindViews;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,19 +61,9 @@ public record ModelOptions(
   }
 
   private boolean fits(Encoder encoder) {
-    if (dataset == null || recommendation == null) {
-      return false;
-    }
-    return switch (encoder.input()) {
-      case TEXTS -> !dataset.textColumns().isEmpty();
-      case PICTURES ->
-          dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-              && isGreyOrColour(dataset.itemShape());
-    };
-  }
-
-  private static boolean isGreyOrColour(List<Integer> shape) {
-    return shape.size() == 2 || (shape.size() == 3 && (shape.get(2) == 1 || shape.get(2) == 3));
+    return dataset != null
+        && recommendation != null
+        && KindViews.of(dataset.kind()).suits(encoder.input(), dataset);
   }
 
   /** Whether a form lists the option. It lists an unsuitable model type with its reason. */

@@ -2,8 +2,11 @@ package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.desktop.kind.picture.HandDrawing.Point;
 import io.trainyard.desktop.theme.ActiveTheme;
+import io.trainyard.desktop.theme.Theme;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.beans.value.ChangeListener;
+import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Cursor;
@@ -28,6 +31,7 @@ public final class DrawingPad extends Region {
   private final ActiveTheme activeTheme;
 
   private final Consumer<HandDrawing> onChange;
+  private final ChangeListener<Theme> redraw = (theme, before, next) -> draw();
   private HandDrawing drawing = HandDrawing.EMPTY;
   private @Nullable Image picture;
   private String hint = "";
@@ -54,7 +58,8 @@ public final class DrawingPad extends Region {
     canvas.setOnMouseDragged(this::dragged);
     canvas.setOnMouseClicked(event -> choose());
     setOnKeyPressed(this::keyPressed);
-    activeTheme.theme().addListener((theme, before, next) -> draw());
+    // The theme outlives the pad, which is replaced with the model.
+    activeTheme.theme().addListener(new WeakChangeListener<>(redraw));
   }
 
   /**

@@ -5,8 +5,9 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.models.ModelQuestion;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
@@ -15,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -28,28 +29,23 @@ import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one picture with its file name. For a model of drawings, the user can also draw. */
-public final class PictureInput {
+final class PictureInput implements ItemInput {
   private static final double SHOWN_SIDE = 1024;
 
   private final PageContext context;
   private final Translations texts;
-  private final Consumer<@Nullable ModelQuestion> ask;
+  private final Questions questions;
   private final DrawingPad pad;
   private final Label fileName = LabelFactory.wrapped("", "caption");
   private final TitledCard card;
   private @Nullable RunningTask loading;
 
-  /**
-   * Creates the empty canvas.
-   *
-   * @param ask receives each picture, or null if the canvas is empty
-   */
-  public PictureInput(
-      PageContext context, Consumer<@Nullable ModelQuestion> ask, FileButtons files) {
+  PictureInput(PageContext context, FileButtons files, Questions questions, boolean drawable) {
     this.context = context;
     this.texts = context.texts();
-    this.ask = ask;
+    this.questions = questions;
     this.pad = new DrawingPad(context.activeTheme(), this::drawn);
+    pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
     VBox.setVgrow(pad, Priority.ALWAYS);
     fileName.managedProperty().bind(fileName.textProperty().isNotEmpty());
     Button pictures = files.pictures();
@@ -59,37 +55,34 @@ public final class PictureInput {
             8, 8, pictures, files.folder(), Buttons.of(texts.get("models.clear"), pad::clear));
     card = new TitledCard(texts.get("models.draw"), pad, fileName, buttons);
     card.getStyleClass().add("drawing-card");
+    card.note().setText(drawable ? texts.get("models.orDrop") : "");
   }
 
+  @Override
   public Node node() {
     return card;
   }
 
-  public DrawingPad pad() {
-    return pad;
-  }
-
-  /** Empties the canvas for another kind of model. */
-  public void reset(boolean drawable) {
-    pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
-    card.note().setText(drawable ? texts.get("models.orDrop") : "");
-    pad.clear();
-  }
-
   private void drawn(HandDrawing drawing) {
-    stopLoading();
+    stop();
     fileName.setText("");
-    ask.accept(drawing.isEmpty() ? null : new ModelQuestion.Picture(drawing::png));
+    if (drawing.isEmpty()) {
+      questions.askNothing();
+    } else {
+      questions.askPicture(drawing::png);
+    }
   }
 
   /** JavaFX draws fewer formats than models take. */
-  public static boolean canShow(Path file) {
+  @Override
+  public boolean canShow(Path file) {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
     return name.matches(".*\\.(png|jpe?g|hei[cf]|hif|avif)") && !Files.isDirectory(file);
   }
 
+  @Override
   public void load(Path file) {
-    stopLoading();
+    stop();
     String title = texts.get("models.openThis", file.getFileName());
     loading =
         context
@@ -103,17 +96,18 @@ public final class PictureInput {
   private void loaded(Path file, Loaded picture) {
     pad.showPicture(picture.image());
     fileName.setText(String.valueOf(file.getFileName()));
-    ask.accept(picture.question());
+    questions.askPicture(picture.file());
   }
 
-  private void stopLoading() {
+  @Override
+  public void stop() {
     if (loading != null) {
       loading.cancel();
       loading = null;
     }
   }
 
-  private record Loaded(@Nullable Image image, ModelQuestion.Picture question) {}
+  private record Loaded(@Nullable Image image, Supplier<byte[]> file) {}
 
   /** A file that is too large for a request is sent as it is shown. */
   private Loaded read(Path file) throws IOException {
@@ -123,7 +117,7 @@ public final class PictureInput {
     byte[] bytes = Files.readAllBytes(file);
     Image image = PicturePreview.of(bytes, SHOWN_SIDE).orElse(null);
     byte[] sent = image != null && bytes.length > PictureUse.MAX_FILE_BYTES ? png(image) : bytes;
-    return new Loaded(image, new ModelQuestion.Picture(() -> sent));
+    return new Loaded(image, () -> sent);
   }
 
   private static byte[] png(Image image) throws IOException {

@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A form with the columns that a model has learned from, filled with a row of its training data.
  * Asks again shortly after each change, and at once on Enter.
  */
-public final class RowForm {
+final class RowForm implements ItemInput {
   private static final Duration TYPING_PAUSE = Duration.millis(250);
   private static final double NAME_WIDTH = 110;
 
@@ -49,8 +51,7 @@ public final class RowForm {
    * @param onChange receives the cells by column name
    * @param openFile the button for a whole file
    */
-  public RowForm(
-      Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
+  RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
     this.texts = texts;
     this.onChange = onChange;
     pause.setOnFinished(event -> ask());
@@ -79,6 +80,7 @@ public final class RowForm {
     card.note().setText(texts.get("models.orDropFile"));
   }
 
+  @Override
   public Node node() {
     return card;
   }
@@ -88,21 +90,28 @@ public final class RowForm {
   }
 
   /** Shows the columns and asks about their example. */
-  public void show(TablePreparation table) {
+  void show(TablePreparation table) {
     build(table);
     ask();
   }
 
   /** Shows the same columns as another model knows them, which may have other words. */
-  public void showKeepingCells(TablePreparation table) {
-    if (!table.equals(shown)) {
+  @Override
+  public void keepFor(ModelItems items) {
+    if (items instanceof TableItems rows && !rows.table().equals(shown)) {
       Map<String, @Nullable Object> cells = cells();
-      build(table);
+      build(rows.table());
       fields.forEach(field -> field.show(Objects.toString(cells.get(field.name()), "")));
       ask();
     }
   }
 
+  @Override
+  public void stop() {
+    pause.stop();
+  }
+
+  @Override
   public void markUnreadable(List<String> columns) {
     fields.forEach(field -> field.markUnreadable(columns.contains(field.name()), texts));
   }

@@ -1,10 +1,8 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.dataset.DatasetList;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StagedUpload;
@@ -12,7 +10,7 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.desktop.cluster.ClusterConnection;
-import java.util.stream.LongStream;
+import io.trainyard.desktop.kind.all.KindViews;
 
 /** The dataset calls of the cluster. They block: use them in background tasks only. */
 interface DatasetApi {
@@ -49,14 +47,7 @@ interface DatasetApi {
 
       @Override
       public SampleList samples(DatasetView dataset) {
-        DatasetsClient client = clusterConnection.client().datasets();
-        // Only items that are asked for by position come with their cells.
-        return dataset.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION)
-            ? client.items(
-                dataset.id(),
-                "training",
-                LongStream.range(0, Math.min(5, dataset.trainingItems())).boxed().toList())
-            : client.samples(dataset.id());
+        return KindViews.of(dataset.kind()).samples(clusterConnection.client().datasets(), dataset);
       }
 
       @Override

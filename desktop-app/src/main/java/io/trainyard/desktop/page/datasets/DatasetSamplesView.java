@@ -1,51 +1,42 @@
 package io.trainyard.desktop.page.datasets;
 
+import static io.trainyard.desktop.kind.ItemDrawing.TILE_HEIGHT;
+
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.kind.recording.RecordingPlot;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
-import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Tooltip;
-import javafx.scene.image.Image;
-import javafx.scene.image.ImageView;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 
 /**
  * Sample items as the user knows them: pictures and recordings by class, or the rows of a table.
  */
-public final class DatasetSamplesView {
+final class DatasetSamplesView {
   private static final double NAME_WIDTH = 110;
-  private static final double TILE_HEIGHT = 56;
-  private static final double RECORDING_WIDTH = 120;
   private static final double GAP = 6;
   private static final int MAX_IN_CLASS = 10;
 
   private final Translations texts;
   private final VBox content = new VBox(8);
 
-  public DatasetSamplesView(Translations texts) {
+  DatasetSamplesView(Translations texts) {
     this.texts = texts;
   }
 
-  public Node node() {
+  Node node() {
     return content;
-  }
-
-  /** Whether these are pictures or recordings, which are shown with the sizes of their classes. */
-  public static boolean areDrawn(List<ItemSample> samples) {
-    return samples.stream().anyMatch(one -> one.png() != null || one.recording() != null);
   }
 
   /**
@@ -54,9 +45,9 @@ public final class DatasetSamplesView {
    * @param label the name of the column to predict
    * @param classes empty if the label is a number
    */
-  public void show(
+  void show(
       List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
-    if (!areDrawn(samples)) {
+    if (!KindViews.areDrawn(samples)) {
       content.getChildren().setAll(SampleRows.of(columns, samples, label));
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
@@ -78,7 +69,7 @@ public final class DatasetSamplesView {
     }
   }
 
-  public void clear() {
+  void clear() {
     content.getChildren().clear();
   }
 
@@ -123,19 +114,6 @@ public final class DatasetSamplesView {
   }
 
   private static Node tile(ItemSample sample) {
-    RecordingSample recording = sample.recording();
-    if (recording != null) {
-      return new RecordingPlot(recording, RECORDING_WIDTH, TILE_HEIGHT);
-    }
-    Image image = new Image(new ByteArrayInputStream(sample.picture()));
-    ImageView view = new ImageView(image);
-    view.setPreserveRatio(true);
-    view.setFitWidth(2 * TILE_HEIGHT);
-    view.setFitHeight(TILE_HEIGHT);
-    // Smoothing would blur small images when they are enlarged.
-    view.setSmooth(image.getHeight() > TILE_HEIGHT);
-    view.setAccessibleText(sample.label());
-    Tooltip.install(view, new Tooltip(Objects.requireNonNullElse(sample.file(), sample.label())));
-    return view;
+    return KindViews.drawing(sample).map(ItemDrawing::tile).orElseGet(Region::new);
   }
 }

@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.ImportNoteTexts;
-import io.trainyard.desktop.text.ItemShapeTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ record DatasetTexts(Translations texts) {
       List<Integer> itemShape,
       int textColumns,
       @Nullable Integer classes) {
-    String shape = ItemShapeTexts.of(texts, kind, itemShape, textColumns);
+    String shape = KindViews.of(kind).describeItem(texts, itemShape, textColumns);
     return classes == null
         ? texts.get("datasets.numberFacts", formats().integer(items), shape)
         : texts.get("datasets.facts", formats().integer(items), shape, classes);

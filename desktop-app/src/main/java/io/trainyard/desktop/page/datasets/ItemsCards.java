@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.layout.VBox;
@@ -34,7 +35,7 @@ final class ItemsCards extends VBox {
   void show(List<String> columns, List<ItemSample> items, String label, List<ClassCount> classes) {
     samples.show(columns, items, label, classes);
     balance.show(classes);
-    balanceCard.setVisible(!classes.isEmpty() && !DatasetSamplesView.areDrawn(items));
+    balanceCard.setVisible(!classes.isEmpty() && !KindViews.areDrawn(items));
   }
 
   void clear() {

@@ -27,6 +27,7 @@ final class AnsweredRowsView extends TextTable<List<String>> {
     int answer = mark - (model.predictsNumber() ? PredictedNumber.COLUMNS.size() : 2);
     String title =
         model
+            .items()
             .labelName()
             .map(name -> texts.get("models.file.answerFor", name))
             .orElse(texts.get("result.item.answer"));

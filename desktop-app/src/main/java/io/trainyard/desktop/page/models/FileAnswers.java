@@ -1,13 +1,11 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.FileToClassify;
-import io.trainyard.client.TextFiles;
+import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -58,48 +56,23 @@ final class FileAnswers {
         context
             .tasks()
             .start(
-                BackgroundTask.unlisted(model.name(), progress -> recognise(details, given))
-                    .onSuccess((List<FileToClassify> files) -> answer(model, details, files))
+                BackgroundTask.unlisted(model.name(), progress -> details.items().recognise(given))
+                    .onSuccess((GivenFiles files) -> answer(model, details, files))
                     .onFailure(
                         failure ->
                             tableCard.showProblem(FailureMessage.of(texts, failure).happened())));
   }
 
-  private static List<FileToClassify> recognise(ModelDetails details, List<Path> given) {
-    return switch (details.kind()) {
-      case DRAWING, PICTURE -> FileToClassify.of(given);
-      case TEXT -> new TextFiles(details.table().orElseThrow()).of(given);
-      // Pictures in a folder do not matter: they are no table.
-      case ROW ->
-          given.stream()
-                  .anyMatch(
-                      path -> Files.isDirectory(path) && !FileToClassify.isFolderOfParts(path))
-              ? List.of()
-              : FileToClassify.of(given);
-      case RECORDING ->
-          given.stream().map(path -> new FileToClassify(path, FileToClassify.Kind.TABLE)).toList();
-    };
-  }
-
-  private void answer(ModelRow model, ModelDetails details, List<FileToClassify> files) {
-    InputKind kind = details.kind();
-    List<Path> tables = paths(files, FileToClassify.Kind.TABLE);
-    List<Path> items = paths(files, FileToClassify.Kind.PICTURE);
-    if (!kind.isPicture() && files.size() == 1 && tables.size() == 1) {
-      tableCard.start(model, details, tables.get(0));
-    } else if (!items.isEmpty()
-        && (kind.isPicture() || (kind == InputKind.TEXT && TextFiles.areAmong(items)))) {
-      pictures.start(model, items);
-      picturesCard.show(model, kind.isPicture());
+  private void answer(ModelRow model, ModelDetails details, GivenFiles files) {
+    if (files instanceof GivenFiles.Whole whole) {
+      tableCard.start(model, details, whole.path());
+    } else if (files instanceof GivenFiles.Items items) {
+      pictures.start(model, items.files());
+      picturesCard.show(model, items.thumbnails());
       node.getChildren().setAll(picturesCard.node());
     } else {
-      tableCard.showProblem(
-          texts.get("models.unfit") + " " + texts.get("models.takes." + kind.key()));
+      tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));
     }
-  }
-
-  private static List<Path> paths(List<FileToClassify> files, FileToClassify.Kind kind) {
-    return files.stream().filter(file -> file.kind() == kind).map(FileToClassify::path).toList();
   }
 
   void stop() {

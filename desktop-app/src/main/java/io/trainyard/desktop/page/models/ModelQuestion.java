@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the user asks the models about. */
-public sealed interface ModelQuestion {
+sealed interface ModelQuestion {
   /** Asks a model. Blocks. */
   Prediction ask(ModelApi api, String runId);
 

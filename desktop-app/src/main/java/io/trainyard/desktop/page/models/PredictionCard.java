@@ -165,7 +165,7 @@ final class PredictionCard extends VBox {
         prediction
             .details()
             .get()
-            .flatMap(ModelDetails::labelName)
+            .flatMap(details -> details.items().labelName())
             .map(label -> label + ": " + value)
             .orElse(value));
     source.setText(sourceText(result));
@@ -236,7 +236,7 @@ final class PredictionCard extends VBox {
         prediction
             .details()
             .get()
-            .map(details -> "models.takes." + details.kind().key())
+            .map(details -> details.items().hintKey())
             .orElse("models.loading"));
   }
 

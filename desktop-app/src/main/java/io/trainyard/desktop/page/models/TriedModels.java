@@ -1,8 +1,11 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The models that are tried side by side, with their predictions for the current question. All of
  * them take the same inputs. Use it on the JavaFX thread.
  */
-final class TriedModels {
+final class TriedModels implements Questions {
   static final int MAX_MODELS = 4;
 
   private final ModelApi api;
@@ -94,6 +97,21 @@ final class TriedModels {
     return models.stream()
         .filter(model -> model.details().get().isPresent())
         .reduce((earlier, later) -> later);
+  }
+
+  @Override
+  public void askPicture(Supplier<byte[]> file) {
+    ask(new ModelQuestion.Picture(file));
+  }
+
+  @Override
+  public void askRow(Map<String, @Nullable Object> cells) {
+    ask(new ModelQuestion.Row(cells));
+  }
+
+  @Override
+  public void askNothing() {
+    ask(null);
   }
 
   /** Asks all models; null removes the question. */

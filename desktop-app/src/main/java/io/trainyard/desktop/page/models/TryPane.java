@@ -1,13 +1,9 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.KeyboardFocus;
-import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
-import io.trainyard.desktop.kind.picture.DrawingPad;
-import io.trainyard.desktop.kind.picture.PictureInput;
-import io.trainyard.desktop.kind.table.RowForm;
+import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -22,8 +18,8 @@ import javafx.scene.Node;
 import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * Lets the user try a model on what fits its data: a picture, a text, a row, recordings or a whole
@@ -34,13 +30,11 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final Translations texts;
   private final TriedModels tried;
   private final Consumer<String> remove;
-  private final PictureInput pictureInput;
-  private final RowForm rowForm;
-  private final Node recordingInput;
   private final FileAnswers fileAnswers;
   private final HBox cards = new HBox(16);
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
+  private ItemInput input = Region::new;
   private List<Path> files = List.of();
   private boolean filesWait;
 
@@ -64,12 +58,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     this.texts = context.texts();
     this.tried = tried;
     this.remove = remove;
-    FileButtons buttons = new FileButtons(texts, this::open);
-    this.pictureInput = new PictureInput(context, tried::ask, buttons);
-    this.rowForm =
-        new RowForm(texts, cells -> tried.ask(new ModelQuestion.Row(cells)), buttons.file());
-    this.recordingInput = recordingInput(buttons);
-    this.fileAnswers = new FileAnswers(context, api, this::showPicture, this::closeFiles);
+    this.fileAnswers = new FileAnswers(context, api, this::showItem, this::closeFiles);
     setId("try-pane");
     setHgrow(cards, Priority.ALWAYS);
     getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
@@ -77,19 +66,6 @@ public final class TryPane extends HBox implements AutoCloseable {
     tried.models().addListener((Observable models) -> showCards());
     tried.inputs().addListener((o, before, now) -> inputsChanged(now));
     arrange();
-  }
-
-  private Node recordingInput(FileButtons buttons) {
-    Node hint =
-        new EmptyStatePanel(
-            Material2MZ.SHOW_CHART,
-            texts.get("models.recordings.drop"),
-            texts.get("models.recordings.hint"));
-    Node card =
-        new TitledCard(
-            texts.get("models.recordings"), hint, new HBox(8, buttons.file(), buttons.folder()));
-    card.getStyleClass().add("drawing-card");
-    return card;
   }
 
   /** Shows the model of a run, or its newest checkpoint. The same run keeps its answers. */
@@ -137,16 +113,16 @@ public final class TryPane extends HBox implements AutoCloseable {
   private void answerFiles(PredictionViewModel model) {
     filesWait = false;
     ModelDetails details = model.details().get().orElseThrow();
-    if (details.kind().isPicture() && files.size() == 1 && PictureInput.canShow(files.get(0))) {
-      showPicture(files.get(0));
+    if (files.size() == 1 && input.canShow(files.get(0))) {
+      showItem(files.get(0));
     } else if (!files.isEmpty()) {
       fileAnswers.start(model.row().get(), details, files);
       arrange();
     }
   }
 
-  private void showPicture(Path file) {
-    pictureInput.load(file);
+  private void showItem(Path file) {
+    input.load(file);
     closeFiles();
   }
 
@@ -163,10 +139,10 @@ public final class TryPane extends HBox implements AutoCloseable {
       ModelDetails now = inputs.get();
       if (shownInputs == null || !shownInputs.takesSameInputs(now)) {
         files = filesWait ? files : List.of();
-        pictureInput.reset(now.kind() == InputKind.DRAWING);
-        now.table().ifPresent(rowForm::show);
+        input.stop();
+        input = now.items().newInput(context, new FileButtons(texts, this::open), tried);
       } else {
-        now.table().ifPresent(rowForm::showKeepingCells);
+        input.keepFor(now.items());
       }
       shownInputs = now;
       tried.leading().ifPresent(this::answerFiles);
@@ -179,7 +155,7 @@ public final class TryPane extends HBox implements AutoCloseable {
         fileAnswers
             .shown()
             .map(List::of)
-            .or(() -> tried.inputs().get().map(inputs -> List.of(input(inputs.kind()), cards)))
+            .or(() -> tried.inputs().get().map(inputs -> List.of(input.node(), cards)))
             .orElse(List.of(cards));
     if (!getChildren().equals(parts)) {
       // The focus of a removed control would go to the first one of the window.
@@ -190,14 +166,6 @@ public final class TryPane extends HBox implements AutoCloseable {
         focusInput();
       }
     }
-  }
-
-  private Node input(InputKind kind) {
-    return switch (kind) {
-      case DRAWING, PICTURE -> pictureInput.node();
-      case ROW, TEXT -> rowForm.node();
-      case RECORDING -> recordingInput;
-    };
   }
 
   private void showCards() {
@@ -215,10 +183,6 @@ public final class TryPane extends HBox implements AutoCloseable {
   private void markFields() {
     tried
         .leading()
-        .ifPresent(model -> rowForm.markUnreadable(model.state().get().unreadableColumns()));
-  }
-
-  DrawingPad pad() {
-    return pictureInput.pad();
+        .ifPresent(model -> input.markUnreadable(model.state().get().unreadableColumns()));
   }
 }

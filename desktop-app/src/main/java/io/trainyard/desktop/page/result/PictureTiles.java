@@ -1,18 +1,14 @@
 package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.kind.recording.RecordingPlot;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
-import java.io.ByteArrayInputStream;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.image.Image;
-import javafx.scene.image.ImageView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -51,22 +47,10 @@ public record PictureTiles(Translations texts) {
     ItemSample item = place.item();
     if (item != null) {
       String where = new AssessedItemTexts(texts).place(place);
-      frame.getChildren().add(drawn(item, size));
+      KindViews.drawing(item).ifPresent(drawing -> frame.getChildren().add(drawing.square(size)));
       frame.setAccessibleText(item.label() + " " + where);
       Tooltip.install(frame, new Tooltip(item.label() + "\n" + where));
     }
     return frame;
-  }
-
-  private static Node drawn(ItemSample item, double size) {
-    RecordingSample recording = item.recording();
-    if (recording != null) {
-      return new RecordingPlot(recording, size, size);
-    }
-    ImageView view = new ImageView(new Image(new ByteArrayInputStream(item.picture())));
-    view.setPreserveRatio(true);
-    view.setFitWidth(size);
-    view.setFitHeight(size);
-    return view;
   }
 }

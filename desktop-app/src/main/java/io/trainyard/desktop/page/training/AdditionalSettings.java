@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -12,6 +11,7 @@ import io.trainyard.contract.run.SuggestedHyperparameters;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.control.SettingCheck;
 import io.trainyard.desktop.control.SettingCheck.Fault;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.HashMap;
 import java.util.List;
@@ -100,7 +100,7 @@ final class AdditionalSettings {
       return false;
     }
     return switch (one.group()) {
-      case AUGMENTATION -> known.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION);
+      case AUGMENTATION -> KindViews.of(known.kind()).offersAugmentation();
       case STOPPING -> known.validationItems() > 0;
       case BASIC, NETWORK, LEARNING -> true;
     };

@@ -7,9 +7,9 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOptions;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.text.ItemShapeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
@@ -188,7 +188,8 @@ final class DatasetChoice {
 
   private String factsOf(DatasetView dataset) {
     String shape =
-        ItemShapeTexts.of(texts, dataset.kind(), dataset.itemShape(), dataset.textColumns().size());
+        KindViews.of(dataset.kind())
+            .describeItem(texts, dataset.itemShape(), dataset.textColumns().size());
     return texts.get(
         dataset.synthetic()
             ? "training.syntheticFacts"

@@ -12,6 +12,7 @@ import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.home.DesktopSettingsStore;
+import io.trainyard.desktop.kind.picture.DrawingPad;
 import io.trainyard.desktop.kind.picture.HandDrawing;
 import io.trainyard.desktop.kind.picture.HandDrawing.Point;
 import io.trainyard.desktop.live.FeedListener;
@@ -105,7 +106,7 @@ class ModelsPageTest {
                 ModelsPage page = shown(theme);
                 table(page).getSelectionModel().selectRange(0, 3);
                 held.doAll();
-                page.trying().pad().setDrawing(seven());
+                ((DrawingPad) page.trying().lookup(".drawing-pad")).setDrawing(seven());
                 held.doAll();
                 List<String> seen = words(page.node());
                 picture(page, theme);
@@ -130,7 +131,7 @@ class ModelsPageTest {
               ModelsPage page = shown(Theme.LIGHT);
               table(page).getSelectionModel().selectAll();
               held.doAll();
-              page.trying().pad().setDrawing(seven());
+              ((DrawingPad) page.trying().lookup(".drawing-pad")).setDrawing(seven());
               held.doAll();
               picture(page, Theme.LIGHT, "models-similar");
               return words(page.node());

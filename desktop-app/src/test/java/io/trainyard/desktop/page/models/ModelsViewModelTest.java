@@ -9,6 +9,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.kind.picture.PictureItems;
+import io.trainyard.desktop.kind.table.TableItems;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import java.nio.file.Path;
@@ -213,7 +215,8 @@ class ModelsViewModelTest {
     held.doAll();
     models.select(List.of("ship", "digits"));
     held.doAll();
-    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isEmpty();
+    assertThat(models.tried().inputs().get().map(ModelDetails::items))
+        .containsInstanceOf(PictureItems.class);
     assertThat(models.isSelected("ship")).isFalse();
 
     models.toggle("ship");
@@ -221,7 +224,8 @@ class ModelsViewModelTest {
     models.tried().ask(new ModelQuestion.Row(Map.of("age", "22")));
     held.doAll();
 
-    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
+    assertThat(models.tried().inputs().get().map(ModelDetails::items))
+        .containsInstanceOf(TableItems.class);
     assertThat(models.isSelected("digits")).isFalse();
     assertThat(api.requests).contains("predict ship {age=22}");
   }
@@ -245,7 +249,8 @@ class ModelsViewModelTest {
     held.doAll();
 
     assertThat(ship.detailsFailure().get()).isEmpty();
-    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
+    assertThat(models.tried().inputs().get().map(ModelDetails::items))
+        .containsInstanceOf(TableItems.class);
   }
 
   @Test
@@ -258,7 +263,8 @@ class ModelsViewModelTest {
     held.doAll();
 
     assertThat(models.tried().leading().orElseThrow().runId()).isEqualTo("ship");
-    assertThat(models.tried().inputs().get().flatMap(ModelDetails::table)).isPresent();
+    assertThat(models.tried().inputs().get().map(ModelDetails::items))
+        .containsInstanceOf(TableItems.class);
     assertThat(asked()).containsExactly("ship", "digits");
   }
 

@@ -1,0 +1,24 @@
+package io.trainyard.desktop.kind;
+
+import io.trainyard.desktop.page.PageContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The items that one model takes, and how the user gives them. */
+public interface ModelItems {
+  /** The key of the sentence that tells the user what to give. */
+  String hintKey();
+
+  /** What the user's data calls the label, such as "survived"; empty if it has no name there. */
+  Optional<String> labelName();
+
+  /** Whether one item can be given to both models. */
+  boolean sameAs(ModelItems other);
+
+  /** Creates the card in which the user gives one item. Use it on the JavaFX thread. */
+  ItemInput newInput(PageContext context, FileButtons files, Questions questions);
+
+  /** Finds out what files and folders stand for. Blocks. */
+  GivenFiles recognise(List<Path> given);
+}

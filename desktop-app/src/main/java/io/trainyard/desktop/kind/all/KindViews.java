@@ -1,0 +1,72 @@
+package io.trainyard.desktop.kind.all;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.KindView;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.picture.PictureItems;
+import io.trainyard.desktop.kind.picture.PictureKindView;
+import io.trainyard.desktop.kind.recording.RecordingItems;
+import io.trainyard.desktop.kind.recording.RecordingKindView;
+import io.trainyard.desktop.kind.table.TableItems;
+import io.trainyard.desktop.kind.table.TableKindView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the kinds of data. Nothing else in the window asks which kind it has. */
+public final class KindViews {
+  private static final Map<String, KindView> BY_MANIFEST_KIND =
+      Map.of(
+          DatasetManifest.TABULAR_CLASSIFICATION, new TableKindView(),
+          DatasetManifest.IMAGE_CLASSIFICATION, new PictureKindView(),
+          DatasetManifest.SERIES_CLASSIFICATION, new RecordingKindView());
+
+  private static final Preparation.Cases<ModelItems> ITEMS =
+      new Preparation.Cases<>() {
+        @Override
+        public ModelItems table(TablePreparation table) {
+          return new TableItems(table);
+        }
+
+        @Override
+        public ModelItems picture(PicturePreparation picture) {
+          return new PictureItems(picture.fit() == PicturePreparation.Fit.DRAWING);
+        }
+
+        @Override
+        public ModelItems series(SeriesPreparation series) {
+          return new RecordingItems();
+        }
+      };
+
+  private KindViews() {}
+
+  /** The view for the kind that a dataset or the preview of an upload names. */
+  public static KindView of(String manifestKind) {
+    return BY_MANIFEST_KIND.getOrDefault(manifestKind, new UnknownKindView());
+  }
+
+  /** What a model takes. One without a preparation takes drawings, like those of MNIST. */
+  public static ModelItems itemsOf(@Nullable Preparation preparation) {
+    return preparation == null ? new PictureItems(true) : preparation.match(ITEMS);
+  }
+
+  /** Empty if the item is shown as a row of cells. */
+  public static Optional<ItemDrawing> drawing(ItemSample item) {
+    return BY_MANIFEST_KIND.values().stream()
+        .flatMap(kind -> kind.drawing(item).stream())
+        .findFirst();
+  }
+
+  /** Whether these items are drawn, and not shown as rows of cells. */
+  public static boolean areDrawn(List<ItemSample> items) {
+    return items.stream().anyMatch(item -> drawing(item).isPresent());
+  }
+}

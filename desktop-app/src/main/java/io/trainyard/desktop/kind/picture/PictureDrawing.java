@@ -1,0 +1,36 @@
+package io.trainyard.desktop.kind.picture;
+
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.desktop.kind.ItemDrawing;
+import java.io.ByteArrayInputStream;
+import java.util.Objects;
+import javafx.scene.Node;
+import javafx.scene.control.Tooltip;
+import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
+
+/** Draws the image of an item, keeping its proportions. */
+record PictureDrawing(ItemSample item) implements ItemDrawing {
+  @Override
+  public Node tile() {
+    ImageView view = fitted(2 * TILE_HEIGHT, TILE_HEIGHT);
+    // Smoothing would blur small images when they are enlarged.
+    view.setSmooth(view.getImage().getHeight() > TILE_HEIGHT);
+    view.setAccessibleText(item.label());
+    Tooltip.install(view, new Tooltip(Objects.requireNonNullElse(item.file(), item.label())));
+    return view;
+  }
+
+  @Override
+  public Node square(double side) {
+    return fitted(side, side);
+  }
+
+  private ImageView fitted(double width, double height) {
+    ImageView view = new ImageView(new Image(new ByteArrayInputStream(item.picture())));
+    view.setPreserveRatio(true);
+    view.setFitWidth(width);
+    view.setFitHeight(height);
+    return view;
+  }
+}

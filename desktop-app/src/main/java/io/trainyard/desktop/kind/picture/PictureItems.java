@@ -1,0 +1,45 @@
+package io.trainyard.desktop.kind.picture;
+
+import io.trainyard.client.FileToClassify;
+import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.kind.GivenFiles;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.Questions;
+import io.trainyard.desktop.page.PageContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pictures that a model takes.
+ *
+ * @param drawable whether it has learned drawings, so that the user can draw one
+ */
+public record PictureItems(boolean drawable) implements ModelItems {
+  @Override
+  public String hintKey() {
+    return drawable ? "models.takes.drawing" : "models.takes.picture";
+  }
+
+  @Override
+  public Optional<String> labelName() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean sameAs(ModelItems other) {
+    return equals(other);
+  }
+
+  @Override
+  public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
+    return new PictureInput(context, files, questions, drawable);
+  }
+
+  @Override
+  public GivenFiles recognise(List<Path> given) {
+    List<Path> pictures = GivenFiles.paths(FileToClassify.of(given), FileToClassify.Kind.PICTURE);
+    return pictures.isEmpty() ? new GivenFiles.Unfit() : new GivenFiles.Items(pictures, true);
+  }
+}

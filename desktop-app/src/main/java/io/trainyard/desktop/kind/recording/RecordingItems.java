@@ -1,0 +1,55 @@
+package io.trainyard.desktop.kind.recording;
+
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.kind.GivenFiles;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.Questions;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+import org.kordamp.ikonli.material2.Material2MZ;
+
+/** The recordings that a model takes. They can only be given as a file or a folder. */
+public record RecordingItems() implements ModelItems {
+  @Override
+  public String hintKey() {
+    return "models.takes.recording";
+  }
+
+  @Override
+  public Optional<String> labelName() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean sameAs(ModelItems other) {
+    return equals(other);
+  }
+
+  @Override
+  public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
+    Translations texts = context.texts();
+    Node hint =
+        new EmptyStatePanel(
+            Material2MZ.SHOW_CHART,
+            texts.get("models.recordings.drop"),
+            texts.get("models.recordings.hint"));
+    Node card =
+        new TitledCard(
+            texts.get("models.recordings"), hint, new HBox(8, files.file(), files.folder()));
+    card.getStyleClass().add("drawing-card");
+    return () -> card;
+  }
+
+  @Override
+  public GivenFiles recognise(List<Path> given) {
+    return given.size() == 1 ? new GivenFiles.Whole(given.get(0)) : new GivenFiles.Unfit();
+  }
+}

@@ -1,0 +1,63 @@
+package io.trainyard.desktop.kind.table;
+
+import io.trainyard.client.FileToClassify;
+import io.trainyard.client.TextFiles;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.kind.GivenFiles;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.Questions;
+import io.trainyard.desktop.page.PageContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The rows that a model takes. If a row is one text and nothing else, so is a .txt file. */
+public record TableItems(TablePreparation table) implements ModelItems {
+  @Override
+  public String hintKey() {
+    return table.hasOnlyOneText() ? "models.takes.text" : "models.takes.row";
+  }
+
+  @Override
+  public Optional<String> labelName() {
+    return table.header() ? Optional.ofNullable(table.classColumn()) : Optional.empty();
+  }
+
+  @Override
+  public boolean sameAs(ModelItems other) {
+    return other instanceof TableItems rows
+        && rows.table.hasOnlyOneText() == table.hasOnlyOneText()
+        && rows.table.learnedColumns().equals(table.learnedColumns());
+  }
+
+  @Override
+  public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
+    RowForm form = new RowForm(context.texts(), questions::askRow, files.file());
+    form.show(table);
+    return form;
+  }
+
+  @Override
+  public GivenFiles recognise(List<Path> given) {
+    List<FileToClassify> files =
+        table.hasOnlyOneText() ? new TextFiles(table).of(given) : withoutFolders(given);
+    if (files.size() == 1 && files.get(0).kind() == FileToClassify.Kind.TABLE) {
+      return new GivenFiles.Whole(files.get(0).path());
+    }
+    List<Path> items = GivenFiles.paths(files, FileToClassify.Kind.PICTURE);
+    return table.hasOnlyOneText() && TextFiles.areAmong(items)
+        ? new GivenFiles.Items(items, false)
+        : new GivenFiles.Unfit();
+  }
+
+  /** Pictures in a folder do not matter: they are no table. */
+  private static List<FileToClassify> withoutFolders(List<Path> given) {
+    boolean hasFolder =
+        given.stream()
+            .anyMatch(path -> Files.isDirectory(path) && !FileToClassify.isFolderOfParts(path));
+    return hasFolder ? List.of() : FileToClassify.of(given);
+  }
+}

@@ -1,0 +1,51 @@
+package io.trainyard.desktop.kind.table;
+
+import io.trainyard.client.DatasetsClient;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.KindView;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Tables, whose items are shown as rows of cells. */
+public final class TableKindView implements KindView {
+  private static final int SAMPLE_ROWS = 5;
+
+  @Override
+  public String describeItem(Translations texts, List<Integer> shape, int textColumns) {
+    // The numbers of an item include the length of each text.
+    int numbers = shape.get(0) - textColumns;
+    if (textColumns == 0) {
+      return texts.get("datasets.numbers", numbers);
+    }
+    String sentences = texts.get("datasets.texts", textColumns);
+    return numbers == 0 ? sentences : texts.get("datasets.numbers", numbers) + " + " + sentences;
+  }
+
+  @Override
+  public SampleList samples(DatasetsClient client, DatasetView dataset) {
+    // Only items that are asked for by position come with their cells.
+    long rows = Math.min(SAMPLE_ROWS, dataset.trainingItems());
+    return client.items(dataset.id(), "training", LongStream.range(0, rows).boxed().toList());
+  }
+
+  @Override
+  public Optional<ItemDrawing> drawing(ItemSample item) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean offersAugmentation() {
+    return false;
+  }
+
+  @Override
+  public boolean suits(Encoder.Input input, DatasetView dataset) {
+    return input == Encoder.Input.TEXTS && !dataset.textColumns().isEmpty();
+  }
+}
