@@ -2,7 +2,7 @@ package io.trainyard.data.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.trainyard.data.table.file.CodePages;
+import io.trainyard.data.charset.CodePages;
 import java.nio.charset.Charset;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ItemRequest;
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

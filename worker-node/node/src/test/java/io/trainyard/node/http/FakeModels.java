@@ -13,6 +13,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.data.kind.Item;
 import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Models;
 import io.trainyard.node.service.Predictor;

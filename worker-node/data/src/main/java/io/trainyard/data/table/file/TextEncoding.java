@@ -1,6 +1,8 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.charset.CodePages;
+import io.trainyard.data.charset.CodePages.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -28,12 +30,6 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
   static TextEncoding detect(String name, Path file) throws IOException {
     return find(name, () -> Files.newInputStream(file))
         .orElseThrow(() -> OtherFormat.refusal(name, "a binary file"));
-  }
-
-  /** Bytes that can be read several times. */
-  @FunctionalInterface
-  interface Bytes {
-    InputStream open() throws IOException;
   }
 
   /** Like {@link #detect}, but empty for a binary file. */

@@ -1,6 +1,6 @@
 package io.trainyard.node.http.predict;
 
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
 import io.trainyard.node.service.Predictor.ItemReader;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.ReadItem;

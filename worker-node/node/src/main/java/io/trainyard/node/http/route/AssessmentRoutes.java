@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.data.kind.Item;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
@@ -33,8 +34,7 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
   }
 
   private SimilarPictures similar(RouteRequest request) {
-    Predictor.Item item =
-        SingleItemPredictRoutes.item(request, PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+    Item item = SingleItemPredictRoutes.item(request, PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
     return assessments.withPictures(predictor.nearest(request.pathParameter("model"), item));
   }
 

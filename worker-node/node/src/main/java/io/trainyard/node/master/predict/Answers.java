@@ -2,10 +2,10 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.data.kind.ItemPreparer.EncodedItem;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Numbers;
-import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
 import java.util.List;
 import java.util.stream.IntStream;
 

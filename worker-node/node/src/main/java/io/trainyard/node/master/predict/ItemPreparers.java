@@ -8,7 +8,11 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.picture.PictureItemPreparer;
 import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.data.series.SeriesItemPreparer;
+import io.trainyard.data.table.TableItemPreparer;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.function.Function;
 

@@ -5,7 +5,7 @@ import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
+import io.trainyard.data.kind.ItemPreparer.EncodedItem;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.ArrayList;

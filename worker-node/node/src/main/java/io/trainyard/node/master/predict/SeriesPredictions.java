@@ -2,6 +2,7 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.series.NewRecordings;
+import io.trainyard.data.series.SeriesItemPreparer;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;

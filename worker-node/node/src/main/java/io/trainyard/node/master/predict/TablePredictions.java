@@ -1,10 +1,10 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.kind.ItemPreparer.EncodedItem;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.data.table.TableRows;
-import io.trainyard.node.master.predict.ItemPreparer.EncodedItem;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;

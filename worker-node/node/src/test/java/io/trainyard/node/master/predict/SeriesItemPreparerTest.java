@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.data.series.SeriesItemPreparer;
 import io.trainyard.node.http.JsonItem;
 import java.io.IOException;
 import java.util.List;

@@ -1,28 +1,28 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.series;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.data.series.NewRecordings;
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.ItemPreparer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts recordings that are sent as lists of values, for one request. */
-final class SeriesItemPreparer implements ItemPreparer {
+public final class SeriesItemPreparer implements ItemPreparer {
   private static final int SHOWN_CHANNELS = 10;
 
   private final SeriesPreparation preparation;
   private final NewRecordings recordings;
 
-  SeriesItemPreparer(SeriesPreparation preparation) {
+  public SeriesItemPreparer(SeriesPreparation preparation) {
     this.preparation = preparation;
     this.recordings = new NewRecordings(preparation);
   }
 
-  static EncodedItem encode(NewRecordings.Found recording) {
+  public static EncodedItem encode(NewRecordings.Found recording) {
     return new EncodedItem(ItemContent.of(recording.item().get()), null, recording.notes());
   }
 

@@ -1,4 +1,4 @@
-package io.trainyard.data.table.file;
+package io.trainyard.data.charset;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +17,12 @@ import java.util.stream.Stream;
  * language, so that its letters carry the least information.
  */
 public final class CodePages {
+  /** Bytes that can be read several times. */
+  @FunctionalInterface
+  public interface Bytes {
+    InputStream open() throws IOException;
+  }
+
   private static final int SAMPLE_BYTES = 1 << 15;
 
   /** For each letter of ASCII, which a character of two bytes can contain. */
@@ -67,7 +73,7 @@ public final class CodePages {
    *
    * @param firstLetter where the first byte stands that is not ASCII
    */
-  static String find(TextEncoding.Bytes file, long firstLetter) throws IOException {
+  public static String find(Bytes file, long firstLetter) throws IOException {
     try (InputStream in = file.open()) {
       in.skipNBytes(Math.max(0, firstLetter - 1));
       String bytes = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);

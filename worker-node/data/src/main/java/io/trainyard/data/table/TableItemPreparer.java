@@ -1,4 +1,4 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -6,10 +6,10 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
-import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
-import io.trainyard.node.service.Predictor.Item;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,13 +20,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, or the values of their cells, for one request. */
-final class TableItemPreparer implements ItemPreparer {
+public final class TableItemPreparer implements ItemPreparer {
   private static final int MAX_SHOWN_COLUMNS = 10;
 
   private final TablePreparation preparation;
   private final PredictionRowPreparer rows;
 
-  TableItemPreparer(TablePreparation preparation) {
+  public TableItemPreparer(TablePreparation preparation) {
     this.preparation = preparation;
     this.rows = new PredictionRowPreparer(preparation);
   }

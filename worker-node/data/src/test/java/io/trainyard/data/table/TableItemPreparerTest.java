@@ -1,4 +1,4 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.trainyard.data.table.file;
+package io.trainyard.data.charset;
 
 import java.lang.Character.UnicodeScript;
 import java.nio.charset.Charset;

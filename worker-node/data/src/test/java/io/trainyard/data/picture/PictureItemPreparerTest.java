@@ -1,4 +1,4 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.picture;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +7,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.kind;
 
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
@@ -6,7 +6,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.table.PredictionRowPreparer;
-import io.trainyard.node.service.Predictor.Item;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Converts the items of one request to numbers and texts, as for the training of the model. Not
  * thread-safe.
  */
-interface ItemPreparer {
+public interface ItemPreparer {
   /**
    * An item as the dataset of the model would store it.
    *
@@ -24,18 +23,18 @@ interface ItemPreparer {
    */
   record EncodedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
 
-    EncodedItem(ItemContent content, @Nullable PictureUse picture) {
+    public EncodedItem(ItemContent content, @Nullable PictureUse picture) {
       this(content, picture, List.of());
     }
 
-    static EncodedItem ofRow(
+    public static EncodedItem ofRow(
         PredictionRowPreparer rows, Map<String, ? extends @Nullable Object> row) {
       ItemContent content = rows.encode(row);
       return new EncodedItem(content, null, rows.notesOfLastRow());
     }
 
     /** Throws INVALID_ITEM if the item has notes. */
-    EncodedItem strictly() {
+    public EncodedItem strictly() {
       if (!notes.isEmpty()) {
         throw new TrainyardException(
             ErrorCode.INVALID_ITEM, "Refused in strict mode: " + String.join(" ", notes));

@@ -1,4 +1,4 @@
-package io.trainyard.node.master.predict;
+package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
@@ -8,15 +8,14 @@ import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.picture.PredictionItem;
-import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.node.service.Predictor.Item;
+import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.ItemPreparer;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. */
-final class PictureItemPreparer implements ItemPreparer {
+public final class PictureItemPreparer implements ItemPreparer {
   private static final int WHITE = 255;
 
   /** A decoded picture can take 100 MB, so only one is decoded at a time. */
@@ -29,7 +28,7 @@ final class PictureItemPreparer implements ItemPreparer {
   private final PicturePreparation preparation;
   private final UnaryOperator<byte[]> heifConversion;
 
-  PictureItemPreparer(
+  public PictureItemPreparer(
       ItemShape shape, PicturePreparation preparation, UnaryOperator<byte[]> heifConversion) {
     this.heifConversion = heifConversion;
     this.shape = shape;
@@ -81,7 +80,11 @@ final class PictureItemPreparer implements ItemPreparer {
   }
 
   private static ItemContent content(byte[] pixels) {
-    return ItemContent.of(TrainedModel.numbers(pixels));
+    float[] numbers = new float[pixels.length];
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = (pixels[i] & 0xFF) * (1f / 255f);
+    }
+    return ItemContent.of(numbers);
   }
 
   private byte[] bytes(List<@Nullable Object> values) {
