@@ -3,12 +3,16 @@ package io.trainyard.engine.kind;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.model.architecture.NetworkArchitecture;
+import io.trainyard.engine.model.architecture.ShapeObstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -49,6 +53,27 @@ public interface ModelKind {
    * @param input what the network receives from the embedding, or the item without one
    */
   Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding);
+
+  /** How a model with such items and this embedding is used without Trainyard. */
+  KindExport export(ItemShape item, Optional<Embedding> embedding);
+
+  /** Why a model type cannot learn this kind of data, whatever the shape; empty if it can. */
+  default Optional<ShapeObstacle> obstacle(ModelType model) {
+    return Optional.empty();
+  }
+
+  /** The layers of a model type that has no {@link #obstacle}. */
+  default NetworkArchitecture architecture(ModelType model, Hyperparameters chosen) {
+    return NetworkArchitecture.of(model, chosen);
+  }
+
+  /**
+   * What a model stores instead of a preparation that has parts of real items; empty if it has
+   * none.
+   */
+  default Optional<Preparation> withoutRealItems() {
+    return Optional.empty();
+  }
 
   /** Whether such items have something for the encoders with this input. */
   default boolean offers(Encoder.Input input, ItemShape item) {

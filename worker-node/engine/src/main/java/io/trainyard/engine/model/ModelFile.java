@@ -55,7 +55,7 @@ public final class ModelFile {
       byte[] labels = lines(model.provenance().labels()).getBytes(StandardCharsets.UTF_8);
       zip.add(LABELS, out -> out.write(labels));
       byte[] readme =
-          (ModelReadme.of(model.provenance()) + ReadmeText.otherEntries(entries(model)))
+          (ModelReadme.of(model.provenance()) + ModelReadme.otherEntries(entries(model)))
               .getBytes(StandardCharsets.UTF_8);
       zip.add(README, out -> out.write(readme));
       if (model.familiarity() != null) {

@@ -2,12 +2,10 @@ package io.trainyard.engine.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.ModelKinds;
@@ -63,10 +61,8 @@ public record ModelProvenance(
     Objects.requireNonNull(versions, "versions");
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
-    if (preparation instanceof TablePreparation table) {
-      // Here, so that it also holds for the files and checkpoints of earlier versions.
-      preparation = InventedExamples.of(table);
-    }
+    // Here, so that it also holds for the files and checkpoints of earlier versions.
+    preparation = ModelKinds.of(preparation).withoutRealItems().orElse(preparation);
     if (margin != null && !(margin >= 0 && Double.isFinite(margin))) {
       throw new IllegalArgumentException("a margin of " + margin);
     }

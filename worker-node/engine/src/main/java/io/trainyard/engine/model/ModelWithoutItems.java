@@ -1,7 +1,6 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.engine.archive.StoredZipWriter;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +37,7 @@ public final class ModelWithoutItems {
     }
     StoredZipWriter zip = new StoredZipWriter(to);
     Set<String> entries = copyAllButReadme(file, provenance, zip);
-    String readme = ModelReadme.of(provenance) + ReadmeText.otherEntries(entries);
+    String readme = ModelReadme.of(provenance) + ModelReadme.otherEntries(entries);
     zip.add(ModelFile.README, out -> out.write(readme.getBytes(StandardCharsets.UTF_8)));
     zip.comment(id);
     zip.finish();
@@ -70,9 +69,9 @@ public final class ModelWithoutItems {
   /** That of classes has only positions and class names. */
   private static Optional<Assessment> assessmentOfNumbers(Path file, ModelProvenance provenance)
       throws IOException {
-    return NumberLabel.of(provenance.preparation()) == null
-        ? Optional.empty()
-        : ModelFile.readAttachment(file, Attachment.ASSESSMENT, Assessment.class);
+    return ModelExports.label(provenance, null).assessmentRevealsItems()
+        ? ModelFile.readAttachment(file, Attachment.ASSESSMENT, Assessment.class)
+        : Optional.empty();
   }
 
   private static void copy(ZipFile model, String name, OutputStream out) throws IOException {

@@ -2,12 +2,13 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.architecture.InputFormat;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
@@ -16,6 +17,7 @@ import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,16 +69,10 @@ public record NetworkLayout(
               MAX_CLASSES,
               classes));
     }
-    NetworkArchitecture architecture =
-        preparation instanceof SeriesPreparation
-            ? forRecordings(model, item, hyperparameters)
-            : NetworkArchitecture.of(model, hyperparameters);
-    architecture
-        .obstacle(item)
-        .ifPresent(
-            reason -> {
-              throw new UnsupportedShapeException(model, item, reason);
-            });
+    ModelKind kind = ModelKinds.of(preparation);
+    refuse(model, item, kind.obstacle(model));
+    NetworkArchitecture architecture = kind.architecture(model, hyperparameters);
+    refuse(model, item, architecture.obstacle(item));
     Target target =
         number == null ? new Classes(classes, architecture.labelSmoothing()) : new Numbers(number);
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
@@ -97,17 +93,10 @@ public record NetworkLayout(
     return layout;
   }
 
-  private static NetworkArchitecture forRecordings(
-      ModelType model, ItemShape item, Hyperparameters chosen) {
-    return NetworkArchitecture.forRecordings(model, chosen)
-        .orElseThrow(
-            () ->
-                new UnsupportedShapeException(
-                    model,
-                    item,
-                    ShapeObstacle.of(
-                        "it needs images, and these are recordings. Use an MLP or an LSTM.",
-                        ReasonCode.MODEL_NEEDS_PICTURES)));
+  private static void refuse(ModelType model, ItemShape item, Optional<ShapeObstacle> obstacle) {
+    if (obstacle.isPresent()) {
+      throw new UnsupportedShapeException(model, item, obstacle.get());
+    }
   }
 
   /**

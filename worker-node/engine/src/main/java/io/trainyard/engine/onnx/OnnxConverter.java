@@ -1,24 +1,17 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.Remarks;
-import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.encoder.PictureEmbedding;
-import io.trainyard.engine.encoder.RecordingEmbedding;
-import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.familiarity.Familiarity;
-import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Temperature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,29 +25,18 @@ import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 final class OnnxConverter {
   private OnnxConverter() {}
 
-  /**
-   * Creates the file's content. The parameters are read when it is written.
-   *
-   * @param preparation how items are made from rows or pictures
-   */
-  static ModelProto of(ModelParameters model, Preparation preparation, WeightsSource weights)
+  /** Creates the file's content. The parameters are read when it is written. */
+  static ModelProto of(ModelParameters model, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     ModelProvenance provenance = model.provenance();
     NetworkLayout layout = provenance.layout();
     OnnxGraph graph =
         provenance.embedding().isPresent() ? OnnxGraph.forEncoders() : new OnnxGraph();
-    String items = items(graph, provenance, preparation, weights);
+    String items = inputs.addTo(graph, weights);
     String answers =
         calibrated(
-            graph,
-            meanAnswers(graph, model, ByteItemInput.inNetworkOrder(graph, layout, items)),
-            provenance);
-    if (layout.target() instanceof Numbers numbers) {
-      NumberOutputs.add(graph, answers, numbers.label().targets(), provenance.rangeMargin());
-    } else {
-      graph.output("label", labels(graph, model, answers), TensorType.STRING, List.of());
-      graph.output("probabilities", answers, TensorType.FLOAT, List.of(layout.target().outputs()));
-    }
+            graph, meanAnswers(graph, model, NetworkOrder.add(graph, layout, items)), provenance);
+    ModelExports.label(provenance, model.threshold()).addOutputs(graph, answers);
     Familiarity test = model.familiarity();
     if (test != null) {
       String rows = graph.add("Flatten", List.of(items));
@@ -91,64 +73,12 @@ final class OnnxConverter {
   }
 
   /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */
-  static ModelProto encoder(
-      ModelProvenance provenance, Preparation preparation, WeightsSource weights)
+  static ModelProto encoder(ModelProvenance provenance, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
-    String items = items(graph, provenance, preparation, weights);
+    String items = inputs.addTo(graph, weights);
     graph.output("features", items, TensorType.FLOAT, provenance.layout().itemShape().dimensions());
     return graph.toModel(provenance.versions().trainyard(), Map.of());
-  }
-
-  /**
-   * Adds the inputs, and returns the numbers that the network receives, in the order of an item.
-   */
-  private static String items(
-      OnnxGraph graph, ModelProvenance provenance, Preparation preparation, WeightsSource weights)
-      throws IOException {
-    Embedding step = provenance.embedding().orElse(null);
-    if (preparation instanceof SeriesPreparation series) {
-      String recordings = new RecordingInput(series).add(graph);
-      return step instanceof RecordingEmbedding convolutions
-          ? convolutions.addTo(graph, recordings)
-          : recordings;
-    }
-    if (step instanceof PictureEmbedding pictures) {
-      return pictures.addTo(graph, ByteItemInput.scaled(graph, pictures.picture()), weights);
-    }
-    if (step instanceof TextEmbedding texts) {
-      return new TextInputs(texts).add(graph, weights);
-    }
-    return preparation instanceof TablePreparation table
-        ? ColumnInputs.add(graph, table)
-        : ByteItemInput.scaled(graph, provenance.layout().itemShape());
-  }
-
-  private static String labels(OnnxGraph graph, ModelParameters model, String probabilities) {
-    Double threshold = model.threshold();
-    String chosen =
-        threshold == null
-            ? mostProbable(graph, probabilities)
-            : byThreshold(graph, probabilities, threshold);
-    return graph.add("Gather", List.of(graph.texts(model.provenance().labels()), chosen));
-  }
-
-  private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {
-    String second =
-        graph.add("Gather", List.of(probabilities, graph.integers(1)), OnnxAttribute.of("axis", 1));
-    String reached =
-        graph.add("GreaterOrEqual", List.of(second, graph.floats(List.of(), (float) threshold)));
-    String classes =
-        graph.add("Cast", List.of(reached), OnnxAttribute.of("to", TensorType.INT64.number()));
-    return graph.add("Reshape", List.of(classes, graph.integers(-1)));
-  }
-
-  private static String mostProbable(OnnxGraph graph, String probabilities) {
-    return graph.add(
-        "ArgMax",
-        List.of(probabilities),
-        OnnxAttribute.of("axis", 1),
-        OnnxAttribute.of("keepdims", 0));
   }
 
   /** The class names in the order of the probabilities, and where the model comes from. */

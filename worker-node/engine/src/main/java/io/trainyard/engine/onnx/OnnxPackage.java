@@ -1,19 +1,15 @@
 package io.trainyard.engine.onnx;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.InputColumn;
-import io.trainyard.contract.dataset.InputColumn.CategoryInput;
-import io.trainyard.contract.dataset.InputColumn.NumberInput;
-import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.archive.StoredZipWriter;
-import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.OnnxRefusedException;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import java.io.IOException;
@@ -23,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import onnx.Onnx.ModelProto;
 
 /**
@@ -38,21 +33,27 @@ public final class OnnxPackage {
    *
    * @param preparation how the model's items are made from rows or pictures
    * @param weights asked only for a model with an encoder, and before anything is written
+   * @throws OnnxRefusedException before anything is written, if the kind of data has no ONNX
    */
   public static void write(
       ModelParameters model, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
-    ExamplePrograms programs =
-        new AnswerCode(model).addTo(beginnings(model.provenance(), preparation));
-    ModelProto graph = OnnxConverter.of(model, preparation, weights);
+    write(model, ModelExports.kind(model.provenance(), preparation), weights, to);
+  }
+
+  static void write(ModelParameters model, KindExport kind, WeightsSource weights, OutputStream to)
+      throws IOException {
+    OnnxInputs inputs = kind.onnx();
+    ModelProto graph = OnnxConverter.of(model, inputs, weights);
+    Templates templates = OnnxReadme.templates(model, inputs, graph);
     Map<String, Path> tokenizer = tokenizer(model.provenance(), weights);
     StoredZipWriter zip = new StoredZipWriter(to);
     zip.add("model.onnx", graph::writeTo);
-    add(zip, "README.md", OnnxReadme.of(model, preparation, programs));
-    add(zip, "classify.py", programs.python());
-    add(zip, "classify.mjs", programs.javaScript());
-    add(zip, "Classify.java", programs.wholeJava());
-    addFilesOfPrograms(zip, preparation, tokenizer);
+    add(zip, "README.md", templates.fill("onnx-readme.md"));
+    for (String program : List.of("classify.py", "classify.mjs", "Classify.java")) {
+      add(zip, program, templates.fill(program));
+    }
+    addFilesOfPrograms(zip, inputs, tokenizer);
     zip.finish();
   }
 
@@ -65,48 +66,12 @@ public final class OnnxPackage {
   }
 
   static void addFilesOfPrograms(
-      StoredZipWriter zip, Preparation preparation, Map<String, Path> tokenizer)
-      throws IOException {
+      StoredZipWriter zip, OnnxInputs inputs, Map<String, Path> tokenizer) throws IOException {
     for (Map.Entry<String, Path> file : tokenizer.entrySet()) {
       zip.add(file.getKey(), out -> Files.copy(file.getValue(), out));
     }
-    if (preparation instanceof TablePreparation table && !ColumnInputs.isSeparate(table)) {
-      addNames(zip, "numbers.txt", NumberInput.class, table);
-      addNames(zip, "texts.txt", CategoryInput.class, table);
-    }
-  }
-
-  /** The example programs up to the point where they ask the model. */
-  static ExamplePrograms beginnings(ModelProvenance provenance, Preparation preparation) {
-    ExamplePrograms programs = programs(new ItemShape(provenance.itemShape()), preparation);
-    return provenance.embedding().orElse(null) instanceof TextEmbedding texts
-        ? new TextExamplePrograms(texts).addTo(programs)
-        : programs;
-  }
-
-  private static ExamplePrograms programs(ItemShape shape, Preparation preparation) {
-    if (preparation instanceof TablePreparation table) {
-      return ColumnInputs.isSeparate(table)
-          ? TableExamplePrograms.of(table)
-          : WideTableExamplePrograms.of(table);
-    }
-    if (preparation instanceof SeriesPreparation) {
-      return RecordingExamplePrograms.PROGRAMS;
-    }
-    return shape.pictureChannels() > 0
-        ? PictureExamplePrograms.of(shape, (PicturePreparation) preparation)
-        : ByteItemExamplePrograms.of(shape);
-  }
-
-  private static void addNames(
-      StoredZipWriter zip, String file, Class<? extends InputColumn> kind, TablePreparation table)
-      throws IOException {
-    String names =
-        ColumnInputs.only(kind, table)
-            .map(column -> Words.safe(column.name()) + "\n")
-            .collect(Collectors.joining());
-    if (!names.isEmpty()) {
-      add(zip, file, names);
+    for (Map.Entry<String, String> file : inputs.files().entrySet()) {
+      add(zip, file.getKey(), file.getValue());
     }
   }
 

@@ -12,12 +12,14 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.ItemView;
 import io.trainyard.engine.familiarity.PictureSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.picture.export.PictureExport;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -102,5 +104,15 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
     return photos
         ? Optional.of(PictureAdvice.encoderFor(input, items, USUAL_WORKERS))
         : Optional.empty();
+  }
+
+  /** Without a preparation, pictures must have the size of the items already. */
+  @Override
+  public KindExport export(ItemShape item, Optional<Embedding> embedding) {
+    PicturePreparation known =
+        picture == null
+            ? new PicturePreparation(PicturePreparation.Fit.STRETCH, null, null)
+            : picture;
+    return new PictureExport(known, item, embedding);
   }
 }

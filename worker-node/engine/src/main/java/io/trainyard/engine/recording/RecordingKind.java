@@ -9,12 +9,16 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.RecordingEmbedding;
+import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.ItemView;
 import io.trainyard.engine.familiarity.RecordingSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.model.architecture.NetworkArchitecture;
+import io.trainyard.engine.model.architecture.ShapeObstacle;
+import io.trainyard.engine.recording.export.RecordingExport;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
@@ -43,5 +47,25 @@ public record RecordingKind(SeriesPreparation series) implements ModelKind {
     return embedding.isPresent()
         ? ItemPart.whole(input)
         : Optional.of(new RecordingSketch(input.length(0), input.length(1)));
+  }
+
+  @Override
+  public KindExport export(ItemShape item, Optional<Embedding> embedding) {
+    return new RecordingExport(series, embedding);
+  }
+
+  @Override
+  public Optional<ShapeObstacle> obstacle(ModelType model) {
+    return model == ModelType.CNN
+        ? Optional.of(
+            ShapeObstacle.of(
+                "it needs images, and these are recordings. Use an MLP or an LSTM.",
+                ReasonCode.MODEL_NEEDS_PICTURES))
+        : Optional.empty();
+  }
+
+  @Override
+  public NetworkArchitecture architecture(ModelType model, Hyperparameters chosen) {
+    return NetworkArchitecture.forRecordings(model, chosen).orElseThrow();
   }
 }

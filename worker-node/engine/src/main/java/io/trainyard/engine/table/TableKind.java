@@ -3,6 +3,7 @@ package io.trainyard.engine.table;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
@@ -10,15 +11,18 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.table.InventedExamples;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.ItemView;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.table.export.TableExport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,5 +106,15 @@ public record TableKind(TablePreparation table) implements ModelKind {
       ranges.add(new InputRange(names, from, inputs));
     }
     return ranges;
+  }
+
+  @Override
+  public KindExport export(ItemShape item, Optional<Embedding> embedding) {
+    return new TableExport(table, embedding);
+  }
+
+  @Override
+  public Optional<Preparation> withoutRealItems() {
+    return Optional.of(InventedExamples.of(table));
   }
 }

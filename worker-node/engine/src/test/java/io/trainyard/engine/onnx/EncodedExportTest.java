@@ -16,6 +16,7 @@ import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.Prototypes;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.table.export.ColumnInputs;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,6 +25,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.table.export.ExampleRowCode;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -13,6 +13,7 @@ import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.encoder.PublishedWeights;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.table.export.ColumnInputs;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -8,6 +8,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.util.Map;
@@ -22,7 +23,10 @@ record OnnxAnswers(String[] labels, float[][] probabilities) {
   static OnnxAnswers of(TrainedModel model, Preparation preparation, Map<String, OnnxTensor> inputs)
       throws OrtException, IOException {
     byte[] file =
-        OnnxConverter.of(TrainedSamples.parameters(model), preparation, TrainedSamples.NO_WEIGHTS)
+        OnnxConverter.of(
+                TrainedSamples.parameters(model),
+                ModelExports.kind(model.provenance(), preparation).onnx(),
+                TrainedSamples.NO_WEIGHTS)
             .toByteArray();
     try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);
         OrtSession.Result result = session.run(inputs)) {

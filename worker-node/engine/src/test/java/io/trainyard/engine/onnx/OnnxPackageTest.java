@@ -12,6 +12,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.table.export.ColumnInputs;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.IOException;

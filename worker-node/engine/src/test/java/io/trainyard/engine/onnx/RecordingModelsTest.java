@@ -22,6 +22,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.recording.export.RecordingExport;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -209,7 +210,7 @@ class RecordingModelsTest {
   private static Map<String, OnnxTensor> graphInputs(List<double[][]> recordings)
       throws OrtException {
     return Map.of(
-        RecordingInput.NAME,
+        RecordingExport.NAME,
         OnnxTensor.createTensor(
             OrtEnvironment.getEnvironment(), recordings.toArray(double[][][]::new)));
   }

@@ -16,6 +16,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
@@ -100,7 +101,9 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
     Preparation preparation = Objects.requireNonNull(model.provenance().preparation());
     byte[] file =
         OnnxConverter.of(
-                parameters.withThreshold(threshold), preparation, TrainedSamples.NO_WEIGHTS)
+                parameters.withThreshold(threshold),
+                ModelExports.kind(model.provenance(), preparation).onnx(),
+                TrainedSamples.NO_WEIGHTS)
             .toByteArray();
     float[][] expected = model.predictNumbers(items);
     try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);

@@ -10,6 +10,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.InventedExamples;
 import io.trainyard.data.table.PredictionRowPreparer;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.table.export.ExampleRowCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,9 +33,7 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
     Map<String, Object> row = new LinkedHashMap<>();
     TablePreparation invented = InventedExamples.of(table);
     columns.forEach(column -> row.put(column.name(), ""));
-    (columns.size() > ColumnInputs.MAX_SEPARATE
-            ? WideTableExamplePrograms.filledColumns(invented)
-            : invented.inputs())
+    ExampleRowCode.filledColumns(invented)
         .forEach(column -> row.put(column.name(), column.example()));
     return new TableSample(table, List.of(row));
   }

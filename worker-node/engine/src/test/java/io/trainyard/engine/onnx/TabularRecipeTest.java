@@ -19,6 +19,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
@@ -184,7 +185,10 @@ class TabularRecipeTest {
       inputs.put(NAMES.get(column), OnnxTensor.createTensor(runtime, cells));
     }
     byte[] onnx =
-        OnnxConverter.of(TrainedSamples.parameters(model), TABLE, TrainedSamples.NO_WEIGHTS)
+        OnnxConverter.of(
+                TrainedSamples.parameters(model),
+                ModelExports.kind(model.provenance(), TABLE).onnx(),
+                TrainedSamples.NO_WEIGHTS)
             .toByteArray();
 
     try (OrtSession session = runtime.createSession(onnx);

@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
@@ -54,8 +55,13 @@ public final class StoredModelOnnxWriter implements ModelService.OnnxWriter {
           if (provenance.embedding().isEmpty()) {
             return false;
           }
-          ModelWithEncoder.write(file, preparations.apply(provenance), weights, out);
-          return true;
+          try {
+            ModelWithEncoder.write(file, preparations.apply(provenance), weights, out);
+            return true;
+          } catch (OnnxRefusedException noEncoderGraph) {
+            // The download of such a model is its stored file.
+            return false;
+          }
         });
   }
 

@@ -1,0 +1,94 @@
+package io.trainyard.engine.export;
+
+import com.samskivert.mustache.Mustache;
+import io.trainyard.contract.codec.Words;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Folders of Mustache templates among the resources, and the values that fill them. Immutable.
+ *
+ * <p>Tags are written {@code <%name%>}, because the programs are full of braces. {@code <%>file%>}
+ * includes the lines of another template, and {@code <%#part%>file<%/part%>} includes one within a
+ * line. Nothing is escaped, and a missing value or template fails.
+ */
+public final class Templates {
+  private static final Mustache.Compiler COMPILER =
+      Mustache.compiler().withDelims("<% %>").escapeHTML(false).strictSections(true);
+
+  private final List<String> folders;
+  private final Map<String, Object> values;
+
+  private Templates(List<String> folders, Map<String, Object> values) {
+    this.folders = folders;
+    this.values = values;
+  }
+
+  /** The templates in the package of a class. */
+  public static Templates beside(Class<?> owner) {
+    return beside(owner, "");
+  }
+
+  /** Those in a folder of that package, whose name ends with a slash. */
+  public static Templates beside(Class<?> owner, String folder) {
+    String path = "/" + owner.getPackageName().replace('.', '/') + "/" + folder;
+    return new Templates(List.of(path), Map.of());
+  }
+
+  public Templates with(String name, Object value) {
+    return new Templates(List.of(), Map.of(name, value)).over(this);
+  }
+
+  /** Adds a value that templates use within a section of its name, which null leaves out. */
+  public Templates withOptional(String name, @Nullable Object value) {
+    return with(name, value == null ? false : value);
+  }
+
+  /** Adds a list as one text with commas. */
+  public Templates withList(String name, Stream<?> items) {
+    return with(name, items.map(String::valueOf).collect(Collectors.joining(", ")));
+  }
+
+  /** The templates and values of both; where both have a name, these win. */
+  public Templates over(Templates others) {
+    Map<String, Object> all = new HashMap<>(others.values);
+    all.putAll(values);
+    return new Templates(Stream.concat(folders.stream(), others.folders.stream()).toList(), all);
+  }
+
+  /** Fills the template whose file is called {@code name.mustache}. */
+  public String fill(String name) {
+    Mustache.Lambda part = (file, out) -> out.write(fill(file.execute()).stripTrailing());
+    return COMPILER
+        .withLoader(included -> new StringReader(source(included)))
+        .compile(source(name))
+        .execute(with("part", part).values);
+  }
+
+  private String source(String name) {
+    for (String folder : folders) {
+      try (InputStream in = Templates.class.getResourceAsStream(folder + name + ".mustache")) {
+        if (in != null) {
+          return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    throw new IllegalStateException("no template " + name + " in " + folders);
+  }
+
+  /** A name from the user's data that cannot end a cell of a Markdown table. */
+  public static String cell(String text) {
+    return Words.safe(text).replace("|", "\\|");
+  }
+}

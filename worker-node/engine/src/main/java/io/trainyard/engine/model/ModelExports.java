@@ -1,0 +1,29 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.LabelExport;
+import io.trainyard.engine.export.label.ClassExport;
+import io.trainyard.engine.export.label.NumberExport;
+import io.trainyard.engine.kind.ModelKinds;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what the kinds of a model's data and label bring to its exports. */
+public final class ModelExports {
+  private ModelExports() {}
+
+  /** The preparation is given, because the files of old models do not have it. */
+  public static KindExport kind(ModelProvenance model, @Nullable Preparation preparation) {
+    return ModelKinds.of(preparation).export(new ItemShape(model.itemShape()), model.embedding());
+  }
+
+  /** The one place where exports tell the kinds of label apart. */
+  public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
+    NumberLabel number = NumberLabel.of(model.preparation());
+    return number == null
+        ? new ClassExport(model.labels(), threshold)
+        : new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());
+  }
+}

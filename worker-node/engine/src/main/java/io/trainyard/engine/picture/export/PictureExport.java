@@ -1,0 +1,97 @@
+package io.trainyard.engine.picture.export;
+
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Exports a model of pictures or of other items of bytes. The input has the numbers from 0 to 255
+ * in their shape.
+ */
+public record PictureExport(
+    PicturePreparation preparation, ItemShape shape, Optional<Embedding> embedding)
+    implements KindExport, OnnxInputs {
+  private static final float BYTE_SCALE = 1f / 255f;
+
+  /** MNIST's digits fill 20 of 28 pixels. */
+  private static final float INK_BOX_SHARE = 20f / 28;
+
+  @Override
+  public Templates readme() {
+    return templates()
+        .with("arguments", "MODEL.zip PICTURE...")
+        .with("printedFor", "PNG or JPEG file");
+  }
+
+  @Override
+  public OnnxInputs onnx() {
+    return this;
+  }
+
+  @Override
+  public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
+    String bytes = graph.input(inputName(), TensorType.UINT8, shape.dimensions());
+    String floats =
+        graph.add("Cast", List.of(bytes), OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    String scaled = graph.add("Mul", List.of(floats, graph.floats(List.of(), BYTE_SCALE)));
+    return embedding.orElse(null) instanceof PictureEmbedding encoder
+        ? encoder.addTo(graph, scaled, weights)
+        : scaled;
+  }
+
+  private String inputName() {
+    return shape.pictureChannels() > 0 ? "pictures" : "items";
+  }
+
+  @Override
+  public Templates templates() {
+    Templates own =
+        shape.pictureChannels() > 0
+            ? forPictures()
+            : Templates.beside(PictureExport.class, "bytes/").with("argument", " ITEM");
+    return own.over(Templates.beside(PictureExport.class))
+        .with("input", inputName())
+        .with("item", shape.toString())
+        .with("spacedShape", shape.toString().replace("x", " x "))
+        .withList("shape", shape.dimensions().stream());
+  }
+
+  private Templates forPictures() {
+    int rows = shape.length(0);
+    int columns = shape.length(1);
+    String size = ". The picture must have " + columns + " x " + rows + " pixels already";
+    return Templates.beside(PictureExport.class, folder())
+        .with("argument", " PICTURE")
+        .with("pip", " pillow")
+        .with("npm", " sharp")
+        .with("browserNote", " and take the pixels from a canvas")
+        .with("javaNote", preparation.fit() == Fit.PAD ? "" : size)
+        .with("rows", rows)
+        .with("columns", columns)
+        .with("channels", shape.pictureChannels())
+        .with("grey", shape.pictureChannels() == 1)
+        .with("drawing", preparation.fit() == Fit.DRAWING)
+        .with("ink", Math.max(1, Math.round(Math.min(rows, columns) * INK_BOX_SHARE)))
+        .withOptional("white", preparation.white());
+  }
+
+  private String folder() {
+    return switch (preparation.fit()) {
+      case STRETCH -> "stretched/";
+      case PAD -> "padded/";
+      case DRAWING -> "drawn/";
+    };
+  }
+}

@@ -1,0 +1,100 @@
+package io.trainyard.engine.recording.export;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.RecordingEmbedding;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Exports a model of recordings. The input has their values as they were measured, with any number
+ * of steps.
+ */
+public record RecordingExport(SeriesPreparation series, Optional<Embedding> embedding)
+    implements KindExport, OnnxInputs {
+  public static final String NAME = "recordings";
+
+  @Override
+  public Templates readme() {
+    return templates()
+        .with("arguments", "MODEL.zip RECORDING")
+        .with("printedFor", "recording")
+        .withList("means", series.channels().stream().map(Feature::mean))
+        .withList("deviations", series.channels().stream().map(Feature::deviation));
+  }
+
+  @Override
+  public OnnxInputs onnx() {
+    return this;
+  }
+
+  @Override
+  public Templates templates() {
+    SeriesSource.Windows windows = series.source().windows();
+    return Templates.beside(RecordingExport.class)
+        .with("argument", " RECORDING")
+        .with("channels", series.channels().size())
+        .withList("channelNames", series.channelNames().stream().map(Words::safe))
+        .with("steps", series.steps())
+        .withOptional("window", windows == null ? null : windows.length());
+  }
+
+  @Override
+  public String addTo(OnnxGraph graph, WeightsSource weights) {
+    String items = items(graph);
+    return embedding.orElse(null) instanceof RecordingEmbedding convolutions
+        ? convolutions.addTo(graph, items)
+        : items;
+  }
+
+  /** Adds the input, and returns what {@link SeriesPreparation#item} makes of it. */
+  private String items(OnnxGraph graph) {
+    int channels = series.channels().size();
+    String measured = graph.input(NAME, TensorType.DOUBLE, List.of(channels, OnnxGraph.ANY_LENGTH));
+    String centred = graph.add("Sub", List.of(measured, ofChannels(graph, Feature::mean)));
+    String scaled = graph.add("Div", List.of(centred, ofChannels(graph, Feature::deviation)));
+    String floats =
+        graph.add("Cast", List.of(scaled), OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    float most = SeriesPreparation.MAX_STANDARDISED;
+    return stretched(
+        graph,
+        graph.add(
+            "Clip",
+            List.of(floats, graph.floats(List.of(), -most), graph.floats(List.of(), most))));
+  }
+
+  private String ofChannels(OnnxGraph graph, ToDoubleFunction<Feature> value) {
+    String row = graph.doubles(series.channels().stream().mapToDouble(value).toArray());
+    return graph.add("Reshape", List.of(row, graph.integers(-1, 1)));
+  }
+
+  /** As pictures of one row, which every runtime can resize. */
+  private String stretched(OnnxGraph graph, String recordings) {
+    String rows = graph.add("Unsqueeze", List.of(recordings, graph.integers(2)));
+    String others =
+        graph.add(
+            "Slice",
+            List.of(graph.add("Shape", List.of(rows)), graph.integers(0), graph.integers(3)));
+    String shape =
+        graph.add(
+            "Concat", List.of(others, graph.integers(series.steps())), OnnxAttribute.of("axis", 0));
+    String resized =
+        graph.add(
+            "Resize",
+            List.of(rows, "", "", shape),
+            OnnxAttribute.of("mode", "linear"),
+            OnnxAttribute.of("coordinate_transformation_mode", "align_corners"));
+    return graph.add("Squeeze", List.of(resized, graph.integers(2)));
+  }
+}

@@ -1,0 +1,42 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.data.table.cell.CategoryCells;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The texts that a column of words recognises. ONNX compares texts exactly, so the usual spellings
+ * are listed; the parser that read the training data decides what each means.
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record CategoryKeys(List<String> keys, long[] places) {
+  /** What Python's libraries and people write for a missing text. */
+  private static final List<String> GAPS = List.of("", "nan", "NaN", "NA", "None", "null");
+
+  static CategoryKeys of(CategoryInput column) {
+    CategoryCells cells = new CategoryCells(column.values());
+    int fill = column.values().indexOf(column.fill());
+    List<String> keys =
+        Stream.concat(column.values().stream().flatMap(CategoryKeys::spellings), GAPS.stream())
+            .distinct()
+            .filter(key -> cells.parse(key) != CategoryCells.OTHER)
+            .toList();
+    long[] places =
+        keys.stream()
+            .mapToDouble(cells::parse)
+            .mapToLong(place -> Double.isNaN(place) ? fill : (long) place)
+            .toArray();
+    return new CategoryKeys(keys, places);
+  }
+
+  private static Stream<String> spellings(String value) {
+    String lower = value.toLowerCase(Locale.ROOT);
+    String capitalised =
+        lower.isEmpty()
+            ? lower
+            : lower.substring(0, 1).toUpperCase(Locale.ROOT) + lower.substring(1);
+    return Stream.of(value, lower, value.toUpperCase(Locale.ROOT), capitalised, value + ".0");
+  }
+}

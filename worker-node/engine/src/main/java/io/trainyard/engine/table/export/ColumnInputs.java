@@ -1,0 +1,169 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.data.table.cell.EpochTime;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The inputs for a table: one for each column, or for many columns one for all numbers and one for
+ * all texts, because each input of a graph costs time. NaN, numbers that no network can compute
+ * with, and empty texts are gaps.
+ */
+public final class ColumnInputs {
+  /** The largest number of columns that have an input each. */
+  public static final int MAX_SEPARATE = 100;
+
+  static final String NUMBERS = "numbers";
+  static final String TEXTS = "texts";
+
+  private final OnnxGraph graph;
+  private final List<NumberInput> numbers;
+  private final List<CategoryInput> categories;
+  private final boolean separate;
+
+  private ColumnInputs(OnnxGraph graph, TablePreparation table) {
+    this.graph = graph;
+    this.numbers = only(NumberInput.class, table).toList();
+    this.categories = only(CategoryInput.class, table).toList();
+    this.separate = isSeparate(table);
+  }
+
+  static boolean isSeparate(TablePreparation table) {
+    return table.inputs().size() <= MAX_SEPARATE;
+  }
+
+  static <T extends InputColumn> Stream<T> only(Class<T> kind, TablePreparation table) {
+    return table.inputs().stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  /** Adds the inputs and returns the rows as the network takes them. */
+  static String add(OnnxGraph graph, TablePreparation table) {
+    return new ColumnInputs(graph, table).rows(table);
+  }
+
+  private String rows(TablePreparation table) {
+    // First of all, so that every input keeps the name of its column.
+    List<String> numberInputs = inputs(NUMBERS, TensorType.DOUBLE, numbers);
+    List<String> textInputs = inputs(TEXTS, TensorType.STRING, categories);
+    List<String> parts = new ArrayList<>();
+    if (!numbers.isEmpty()) {
+      parts.add(standardised(withDatesInSeconds(sideBySide(numberInputs))));
+    }
+    for (int i = 0; i < categories.size(); i++) {
+      parts.add(oneHot(categories.get(i), separate ? textInputs.get(i) : column(textInputs, i)));
+    }
+    return graph.add(
+        "Gather",
+        List.of(sideBySide(parts), graph.integers(order(table))),
+        OnnxAttribute.of("axis", 1));
+  }
+
+  private List<String> inputs(String together, TensorType type, List<? extends InputColumn> of) {
+    if (separate) {
+      return of.stream().map(column -> graph.input(column.name(), type, List.of(1))).toList();
+    }
+    return of.isEmpty() ? List.of() : List.of(graph.input(together, type, List.of(of.size())));
+  }
+
+  private String column(List<String> textInputs, int index) {
+    return graph.add(
+        "Gather", List.of(textInputs.get(0), graph.integers(index)), OnnxAttribute.of("axis", 1));
+  }
+
+  private String sideBySide(List<String> tensors) {
+    return tensors.size() == 1
+        ? tensors.get(0)
+        : graph.add("Concat", tensors, OnnxAttribute.of("axis", 1));
+  }
+
+  /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
+  private String withDatesInSeconds(String values) {
+    if (numbers.stream().noneMatch(PredictionRowPreparer::isDate)) {
+      return values;
+    }
+    String limits =
+        graph.doubles(
+            numbers.stream()
+                .map(PredictionRowPreparer::isDate)
+                .mapToDouble(date -> date ? EpochTime.MAX_SECONDS : Double.POSITIVE_INFINITY)
+                .toArray());
+    String ratio = graph.doubles(EpochTime.UNIT_RATIO);
+    String result = values;
+    for (int i = 0; i < EpochTime.SMALLER_UNITS; i++) {
+      String large = graph.add("Less", List.of(limits, graph.add("Abs", List.of(result))));
+      result = graph.add("Where", List.of(large, graph.add("Div", List.of(result, ratio)), result));
+    }
+    return result;
+  }
+
+  /** Computes in doubles, because floats would lose the seconds of a date. */
+  private String standardised(String values) {
+    String means = graph.doubles(numbers.stream().mapToDouble(NumberInput::mean).toArray());
+    String deviations =
+        graph.doubles(numbers.stream().mapToDouble(NumberInput::deviation).toArray());
+    String centred = graph.add("Sub", List.of(values, means));
+    String scaled =
+        graph.add(
+            "Cast",
+            List.of(graph.add("Div", List.of(centred, deviations))),
+            OnnxAttribute.of("to", TensorType.FLOAT.number()));
+    // False for NaN, too.
+    String usable =
+        graph.add(
+            "Less",
+            List.of(
+                graph.add("Abs", List.of(scaled)),
+                graph.floats(List.of(), (float) PredictionRowPreparer.FARTHEST)));
+    return graph.add("Where", List.of(usable, scaled, standardisedFills()));
+  }
+
+  private String standardisedFills() {
+    float[] fills = new float[numbers.size()];
+    for (int i = 0; i < fills.length; i++) {
+      NumberInput column = numbers.get(i);
+      fills[i] = column.features().get(0).standardised(column.fill());
+    }
+    return graph.floats(List.of(fills.length), fills);
+  }
+
+  /** Gives 1 for the value of the cell and 0 for the others; only zeros for an unknown value. */
+  private String oneHot(CategoryInput column, String texts) {
+    CategoryKeys keys = CategoryKeys.of(column);
+    String place =
+        graph.add(
+            "LabelEncoder",
+            List.of(texts),
+            OnnxAttribute.of("keys_strings", keys.keys()),
+            OnnxAttribute.of("values_int64s", keys.places()),
+            OnnxAttribute.of("default_int64", -1));
+    String all = graph.integers(LongStream.range(0, column.size()).toArray());
+    return graph.add(
+        "Cast",
+        List.of(graph.add("Equal", List.of(place, all))),
+        OnnxAttribute.of("to", TensorType.FLOAT.number()));
+  }
+
+  /** For each number of an item, its place after all numeric columns and then all others. */
+  private long[] order(TablePreparation table) {
+    long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
+    int at = 0;
+    int number = 0;
+    int category = numbers.size();
+    for (InputColumn column : table.inputs()) {
+      for (int i = 0; i < column.size(); i++) {
+        order[at++] = column instanceof NumberInput ? number++ : category++;
+      }
+    }
+    return order;
+  }
+}

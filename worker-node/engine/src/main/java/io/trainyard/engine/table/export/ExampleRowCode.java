@@ -1,0 +1,92 @@
+package io.trainyard.engine.table.export;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.InventedExamples;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Writes the invented example row as the source text of a program. Names and values may contain any
+ * character.
+ */
+public final class ExampleRowCode {
+  private static final int LINE = 100;
+  private static final int LAST_ASCII = 126;
+  private static final int EXAMPLES = 2;
+
+  private ExampleRowCode() {}
+
+  /** The columns of the example; in a wide table, the programs leave the others empty. */
+  public static List<InputColumn> filledColumns(TablePreparation table) {
+    return ColumnInputs.isSeparate(table)
+        ? table.inputs()
+        : Stream.of(NumberInput.class, CategoryInput.class)
+            .flatMap(kind -> ColumnInputs.only(kind, table).limit(EXAMPLES))
+            .map(InputColumn.class::cast)
+            .toList();
+  }
+
+  /** For Python and JavaScript. */
+  static String pairs(List<InputColumn> columns) {
+    return wrapped(columns, column -> text(column.name()) + ": " + value(column));
+  }
+
+  /** For Java, in ASCII, because Java 17 reads source files in the encoding of the system. */
+  static String javaArrays(List<InputColumn> columns) {
+    return wrapped(
+        columns, column -> "{" + ascii(text(column.name()) + ", " + value(column)) + "}");
+  }
+
+  /** For Java's {@code Map.of}. */
+  static String javaArguments(List<InputColumn> columns) {
+    return wrapped(columns, column -> ascii(text(column.name()) + ", " + value(column)));
+  }
+
+  private static String wrapped(List<InputColumn> columns, Function<InputColumn, String> cell) {
+    StringBuilder all = new StringBuilder();
+    int lineStart = 0;
+    for (InputColumn column : columns) {
+      String next = cell.apply(column);
+      if (all.length() > 0) {
+        boolean full = all.length() - lineStart + next.length() > LINE;
+        all.append(full ? ",\n    " : ", ");
+        lineStart = full ? all.length() : lineStart;
+      }
+      all.append(next);
+    }
+    return all.toString();
+  }
+
+  private static String value(InputColumn column) {
+    if (column instanceof CategoryInput category) {
+      return text(category.fill());
+    }
+    String number =
+        BigDecimal.valueOf(InventedExamples.valueOf((NumberInput) column)).toPlainString();
+    return number.contains(".") ? number : number + ".0";
+  }
+
+  /**
+   * Three backticks would end the program in the README. Not with {@code Json}, which writes an
+   * emoji as two escapes that Python does not join.
+   */
+  public static String text(String value) {
+    return ("\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + "\"")
+        .replace("`", "\\u0060");
+  }
+
+  public static String ascii(String source) {
+    StringBuilder ascii = new StringBuilder();
+    for (int i = 0; i < source.length(); i++) {
+      char c = source.charAt(i);
+      ascii.append(c > LAST_ASCII ? "\\u%04x".formatted((int) c) : String.valueOf(c));
+    }
+    return ascii.toString();
+  }
+}

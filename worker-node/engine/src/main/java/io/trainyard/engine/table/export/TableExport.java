@@ -1,0 +1,121 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.table.cell.CellWords;
+import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.TextEmbedding;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.Templates;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Exports a model that was trained on a table. */
+public record TableExport(TablePreparation table, Optional<Embedding> embedding)
+    implements KindExport {
+  private static final int MAX_COLUMNS = 200;
+  private static final int MAX_VALUES = 20;
+  private static final int CODE_LINE = 90;
+
+  @Override
+  public OnnxInputs onnx() {
+    return new TableInputs(table, embedding.map(step -> new TextInputs((TextEmbedding) step)));
+  }
+
+  /** The program knows the same words as an import. */
+  @Override
+  public Templates readme() {
+    List<InputColumn> inputs = table.inputs();
+    int more = inputs.size() - MAX_COLUMNS;
+    return Templates.beside(TableExport.class)
+        .with("arguments", "MODEL.zip TABLE.csv")
+        .with(
+            "printedFor",
+            table.header()
+                ? "row of a CSV file in UTF-8 with a header and without totals or notes"
+                : "row of a CSV file in UTF-8 with the columns of the training data, without a"
+                    + " header, totals or notes")
+        .with("itemSize", table.itemSize())
+        .with("columns", inputs.stream().limit(MAX_COLUMNS).map(TableExport::row).toList())
+        .withOptional("moreColumns", more > 0 ? more : null)
+        .with("example", example())
+        .with("gapWords", literals(CellWords.gaps()))
+        .with("yesWords", literals(CellWords.yes()))
+        .with("noWords", literals(CellWords.no()))
+        .with("unitWords", literals(CellWords.units()))
+        .with("monthNames", literals(CellWords.months()));
+  }
+
+  /** Texts in Java, in ASCII, because Java 17 reads source files in the encoding of the system. */
+  private static String literals(List<String> words) {
+    StringBuilder code = new StringBuilder();
+    int lineStart = 0;
+    for (String word : words) {
+      boolean full = code.length() - lineStart > CODE_LINE;
+      code.append(code.length() == 0 ? "" : full ? ",\n      " : ", ");
+      lineStart = full ? code.length() : lineStart;
+      code.append('"').append(ExampleRowCode.ascii(word.replace("\\", "\\\\"))).append('"');
+    }
+    return code.toString();
+  }
+
+  private static Map<String, Object> row(InputColumn input) {
+    return input instanceof NumberInput number
+        ? numberRow(number)
+        : categoryRow((CategoryInput) input);
+  }
+
+  private static Map<String, Object> numberRow(NumberInput input) {
+    return Map.of(
+        "name", Templates.cell(input.name()),
+        "standardised", true,
+        "cells", cells(input.syntax()),
+        "mean", input.mean(),
+        "deviation", input.deviation(),
+        "fill", ValueText.of(input.fill(), input.syntax()));
+  }
+
+  private static Map<String, Object> categoryRow(CategoryInput input) {
+    List<String> shown = input.values().stream().limit(MAX_VALUES).map(Templates::cell).toList();
+    int more = input.values().size() - MAX_VALUES;
+    return Map.of(
+        "name", Templates.cell(input.name()),
+        "standardised", false,
+        "values", String.join(", ", shown),
+        "moreValues", more > 0 ? more : false,
+        "fill", Templates.cell(input.fill()));
+  }
+
+  private static String cells(NumericColumnFormat syntax) {
+    return switch (syntax) {
+      case DECIMAL_POINT -> "numbers";
+      case DECIMAL_COMMA -> "numbers with a decimal comma";
+      case YES_NO -> "yes or no, which are 1 and 0";
+      case DATE_YEAR_FIRST -> "dates with the year first, as seconds since 1970 in UTC";
+      case DATE_DAY_FIRST -> "dates with the day first, as seconds since 1970 in UTC";
+      case DATE_MONTH_FIRST -> "dates with the month first, as seconds since 1970 in UTC";
+      case TIME -> "times, as seconds since midnight";
+    };
+  }
+
+  /** An invented row; with a header, only the columns that the network learned from. */
+  private String example() {
+    Map<String, String> examples = new LinkedHashMap<>();
+    if (!table.header()) {
+      table.columns().forEach(column -> examples.put(column, ""));
+    }
+    table.inputs().forEach(input -> examples.put(input.name(), Words.safe(input.example())));
+    List<String> names = examples.keySet().stream().limit(MAX_COLUMNS).map(Words::safe).toList();
+    String row = Csv.line(examples.values().stream().limit(MAX_COLUMNS).toList());
+    return ((table.header() ? Csv.line(names) : "") + row).replace("\r", "");
+  }
+}

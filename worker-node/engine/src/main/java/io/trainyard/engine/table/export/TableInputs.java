@@ -1,0 +1,88 @@
+package io.trainyard.engine.table.export;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.InputColumn.NumberInput;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The ONNX inputs for a row: its columns, and its texts if it has any. */
+record TableInputs(TablePreparation table, Optional<TextInputs> texts) implements OnnxInputs {
+  @Override
+  public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
+    return texts.isPresent() ? texts.get().add(graph, weights) : ColumnInputs.add(graph, table);
+  }
+
+  @Override
+  public Templates templates() {
+    List<InputColumn> filled = ExampleRowCode.filledColumns(table);
+    Templates columns =
+        (ColumnInputs.isSeparate(table) ? separate(filled) : wide(filled))
+            .over(Templates.beside(TableInputs.class))
+            .with("argument", " TEXT".repeat(table.texts().size()))
+            .with("cells", ExampleRowCode.pairs(filled))
+            .with("hasColumns", !table.inputs().isEmpty())
+            .with("hasTexts", texts.isPresent());
+    return texts.map(inputs -> inputs.addTo(columns)).orElse(columns);
+  }
+
+  private static Templates separate(List<InputColumn> columns) {
+    return Templates.beside(TableInputs.class, "separate/")
+        .with("javaCells", ExampleRowCode.javaArrays(columns))
+        .with(
+            "columns",
+            columns.stream()
+                .map(
+                    column -> Map.of("name", Templates.cell(column.name()), "value", value(column)))
+                .toList());
+  }
+
+  private Templates wide(List<InputColumn> filled) {
+    int numbers = lines(NumberInput.class).size();
+    int categories = lines(CategoryInput.class).size();
+    return Templates.beside(TableInputs.class, "wide/")
+        .with("javaCells", ExampleRowCode.javaArguments(filled))
+        .withOptional("numbers", numbers > 0 ? numbers : null)
+        .withOptional("categories", categories > 0 ? categories : null);
+  }
+
+  private static String value(InputColumn column) {
+    if (column instanceof CategoryInput category) {
+      return category.values().stream().map(Templates::cell).collect(Collectors.joining(", "))
+          + ", or another text";
+    }
+    return switch (((NumberInput) column).syntax()) {
+      case DECIMAL_POINT, DECIMAL_COMMA -> "a number";
+      case YES_NO -> "1 for yes, 0 for no";
+      case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST ->
+          "seconds since 1970 in UTC (from 1979 on also ms, µs or ns)";
+      case TIME -> "seconds since midnight";
+    };
+  }
+
+  /** For a wide table, the names of the columns in each input. */
+  @Override
+  public Map<String, String> files() {
+    Map<String, String> files = new LinkedHashMap<>();
+    if (!ColumnInputs.isSeparate(table)) {
+      files.put("numbers.txt", String.join("", lines(NumberInput.class)));
+      files.put("texts.txt", String.join("", lines(CategoryInput.class)));
+      files.values().removeIf(String::isEmpty);
+    }
+    return files;
+  }
+
+  private List<String> lines(Class<? extends InputColumn> kind) {
+    return ColumnInputs.only(kind, table).map(column -> Words.safe(column.name()) + "\n").toList();
+  }
+}
