@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A chart with two axes as inline SVG, with a legend. For one thread. */
+/** A chart with two axes and a legend, in the coordinates of its SVG. For one thread. */
 final class Plot {
   private static final int LEFT = 72;
   private static final int TOP = 10;
@@ -27,12 +27,22 @@ final class Plot {
     }
   }
 
+  record Tick(String at, String label) {}
+
+  record Position(String x, String y) {}
+
+  /**
+   * @param radius of the dots; null for a line
+   */
+  record Mark(String name, Ink ink, @Nullable Integer radius, List<Position> positions) {}
+
+  final String caption;
+  final List<Mark> marks = new ArrayList<>();
   private final Axis across;
   private final Axis up;
-  private final List<Html> marks = new ArrayList<>();
-  private final List<Html> legend = new ArrayList<>();
 
-  Plot(Axis across, Axis up) {
+  Plot(String caption, Axis across, Axis up) {
+    this.caption = caption;
     this.across = across;
     this.up = up;
   }
@@ -42,66 +52,34 @@ final class Plot {
     if (points.size() < 2) {
       return dots(name, ink, 4, points);
     }
-    Stream<String> corners = shown(points).map(point -> x(point.x()) + "," + y(point.y()) + " ");
-    marks.add(Html.of("<polyline class=\"{}\" points=\"{}\"/>", ink.style(), corners));
-    return named(name, ink.style());
-  }
-
-  Plot dots(String name, Ink ink, int radius, List<Point> points) {
-    String circle = "<circle class=\"{}\" cx=\"{}\" cy=\"{}\" r=\"{}\"/>";
-    shown(points)
-        .forEach(at -> marks.add(Html.of(circle, ink.style(), x(at.x()), y(at.y()), radius)));
-    return points.isEmpty() ? this : named(name, ink.style() + " dot");
-  }
-
-  Html figure(String caption) {
-    return Html.of(
-        """
-        <figure><figcaption>{}</figcaption>
-        <svg viewBox="0 0 420 296" role="img" aria-label="{}">{}{}
-        <text class="title" x="232" y="290" text-anchor="middle">{}</text>
-        <text class="title" transform="translate(12 130) rotate(-90)" text-anchor="middle">{}</text>
-        {}</svg><p class="legend">{}</p></figure>
-        """,
-        caption,
-        caption,
-        IntStream.rangeClosed(0, across.steps()).mapToObj(this::upright),
-        IntStream.rangeClosed(0, up.steps()).mapToObj(this::level),
-        across.title(),
-        up.title(),
-        marks.stream(),
-        legend.stream());
-  }
-
-  private Plot named(String name, String style) {
-    legend.add(Html.of("<span><i class=\"{}\"></i>{}</span> ", style, name));
+    marks.add(new Mark(name, ink, null, positions(points)));
     return this;
   }
 
-  private Html upright(int tick) {
-    String x = x(across.tick(tick));
-    return Html.of(
-        "<path d=\"M{} {}v{}\"/><text x=\"{}\" y=\"268\" text-anchor=\"middle\">{}</text>",
-        x,
-        TOP,
-        HEIGHT,
-        x,
-        across.label(tick));
+  Plot dots(String name, Ink ink, int radius, List<Point> points) {
+    if (!points.isEmpty()) {
+      marks.add(new Mark(name, ink, radius, positions(points)));
+    }
+    return this;
   }
 
-  private Html level(int tick) {
-    String y = y(up.tick(tick));
-    return Html.of(
-        "<path d=\"M{} {}h{}\"/><text x=\"66\" y=\"{}\" dy=\"4\" text-anchor=\"end\">{}</text>",
-        LEFT,
-        y,
-        WIDTH,
-        y,
-        up.label(tick));
+  List<Tick> ticksAcross() {
+    return IntStream.rangeClosed(0, across.steps())
+        .mapToObj(i -> new Tick(x(across.tick(i)), across.label(i)))
+        .toList();
   }
 
-  private static Stream<Point> shown(List<Point> points) {
-    return points.stream().filter(point -> Axis.canShow(point.x()) && Axis.canShow(point.y()));
+  List<Tick> ticksUp() {
+    return IntStream.rangeClosed(0, up.steps())
+        .mapToObj(i -> new Tick(y(up.tick(i)), up.label(i)))
+        .toList();
+  }
+
+  private List<Position> positions(List<Point> points) {
+    return points.stream()
+        .filter(point -> Axis.canShow(point.x()) && Axis.canShow(point.y()))
+        .map(point -> new Position(x(point.x()), y(point.y())))
+        .toList();
   }
 
   private String x(double value) {

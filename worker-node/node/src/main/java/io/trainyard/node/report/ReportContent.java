@@ -41,6 +41,10 @@ record ReportContent(
     return run.hyperparameters().get(HyperparameterCatalog.FOLDS, run.model());
   }
 
+  boolean hasFolds() {
+    return folds() > 1;
+  }
+
   /** Null unless a user has stored one. */
   @Nullable Double threshold() {
     return model == null ? null : model.threshold();

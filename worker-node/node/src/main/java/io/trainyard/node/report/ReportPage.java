@@ -1,67 +1,79 @@
 package io.trainyard.node.report;
 
-import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ColumnImportance;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.ThresholdCurve;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Puts the sections of a report together. Those with nothing to show are empty. */
-final class ReportPage {
+/**
+ * The values of the template {@code page}. Each section has a template and a record of values, and
+ * is null if it has nothing to show. Templates call these methods by name.
+ */
+record ReportPage(ReportContent content, String version) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private ReportPage() {}
-
   static String of(ReportContent content, String version) {
-    RunView run = content.run();
-    String title =
-        run.name() == null
-            ? "A model of " + content.datasetName()
-            : run.name() + ": a model of " + content.datasetName();
-    return Html.resource(
-            "report.html",
-            title,
-            Html.resource("report.css"),
-            title,
-            run.runId(),
-            TIME.format(Objects.requireNonNullElse(run.endedAt(), run.since())),
-            notices(content).map(text -> Html.of("<p class=\"notice\">{}</p>\n", text)),
-            sections(content),
-            version)
-        .toString();
+    return ReportTemplates.fill(new ReportPage(content, version));
   }
 
-  private static Stream<Html> sections(ReportContent content) {
-    return Stream.of(
-        Html.of("{}", VerdictSections.caveats(content)),
-        VerdictSections.verdict(content),
-        VerdictSections.findings(content),
-        SetupSection.of(content),
-        ChartSections.learning(content),
-        ClassSection.of(content),
-        ChartSections.threshold(content),
-        ChartSections.numbers(content),
-        ChartSections.columns(content),
-        ItemSections.mistakes(content.assessment()),
-        ItemSections.doubtfulLabels(content.assessment()));
+  String finished() {
+    return TIME.format(Objects.requireNonNullElse(content.run().endedAt(), content.run().since()));
   }
 
-  private static Stream<String> notices(ReportContent content) {
-    List<String> notices = new ArrayList<>();
-    if (ItemSections.showItems(content.assessment())) {
-      notices.add(
-          "This report contains items of the data. Share it only with those who may see them.");
-    }
-    if (content.model() == null) {
-      notices.add("The model has been removed, so the report has only the results of its test.");
-    }
-    if (content.dataset() == null) {
-      notices.add("The dataset has been removed, so the report cannot show its items.");
-    }
-    return notices.stream();
+  boolean showsItems() {
+    return mistakes() != null || doubtful() != null;
+  }
+
+  VerdictSection verdict() {
+    return new VerdictSection(content);
+  }
+
+  SetupSection setup() {
+    return new SetupSection(content);
+  }
+
+  @Nullable LearningSection learning() {
+    return content.epochs().isEmpty() ? null : new LearningSection(content);
+  }
+
+  @Nullable ClassSection classes() {
+    List<ClassFigures> classes = content.assessment().classes();
+    return classes.isEmpty() ? null : new ClassSection(classes, content.result().confusion());
+  }
+
+  @Nullable ThresholdSection threshold() {
+    ThresholdCurve curve = content.assessment().curve();
+    return curve == null || curve.points().isEmpty()
+        ? null
+        : new ThresholdSection(curve, content.threshold());
+  }
+
+  @Nullable NumberSection numbers() {
+    return NumberSection.of(content);
+  }
+
+  @Nullable ColumnSection columns() {
+    List<ColumnImportance> columns = content.assessment().importance();
+    return columns.isEmpty() ? null : new ColumnSection(columns, content.isNumber());
+  }
+
+  @Nullable ItemCards mistakes() {
+    List<AssessedItem> items = content.assessment().mistakes().items();
+    return items.isEmpty() ? null : new ItemCards(items);
+  }
+
+  @Nullable DoubtfulSection doubtful() {
+    ItemPage page = content.assessment().doubtfulLabels();
+    return page.items().isEmpty()
+        ? null
+        : new DoubtfulSection(page, content.assessment().mistakes());
   }
 }

@@ -85,7 +85,7 @@ class ReportPageTest {
 
   @Test
   void theStoredThresholdIsMarkedAtItsRatesInTheRocCurve() throws Exception {
-    assertThat(ChartSections.threshold(plain.content(false)).toString())
+    assertThat(ReportPage.of(plain.content(false), "1.2.3"))
         .contains("<circle class=\"second\" cx=\"104\" cy=\"190\"");
   }
 
@@ -100,7 +100,7 @@ class ReportPageTest {
   void theImportanceOfAColumnHasThreeDigitsAtMost() throws Exception {
     ReportContent content = new SampleReports(() -> "word", () -> 12_345.6).content(true);
 
-    assertThat(ChartSections.columns(content).toString()).contains("<td>12,300</td>");
+    assertThat(ReportPage.of(content, "1.2.3")).contains("<td>12,300</td>");
   }
 
   @Test
@@ -115,6 +115,28 @@ class ReportPageTest {
             "model has been removed",
             "dataset has been removed")
         .doesNotContain("contains items");
+  }
+
+  @Test
+  void foldsSteeringRecordingsAndShortenedListsAreExplained() throws Exception {
+    Document page = parse(plain.unusual());
+
+    assertThat(text(page))
+        .contains(
+            "A model of mnist",
+            "See the worst mistakes.",
+            "not clearly better than that of guessing",
+            "in each of 5 folds",
+            "on average, the folds kept epoch 2",
+            "a user asked to change settings",
+            "The mean of 5 folds.",
+            "never predicted",
+            "These are 15 of 16 columns.",
+            "The largest errors.",
+            "7 of the labels; here are the first 1.",
+            "test item 4");
+    assertThat(all(page, "polyline").map(one -> one.getAttribute("points")))
+        .containsExactly("0,44 480,4 ");
   }
 
   @Test

@@ -6,8 +6,11 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.contract.score.Assessment;
@@ -15,6 +18,7 @@ import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Remedy;
@@ -22,6 +26,7 @@ import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -50,6 +55,34 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         assessment(
             ofNumbers ? errors.estimate() : Estimate.ofAccuracy(0.98, 0.9, 100, 100), ofNumbers),
         List.of(epoch(1), epoch(2), epoch(3)));
+  }
+
+  /** Has the parts of the templates that {@link #content} leaves out. */
+  ReportContent unusual() throws IOException {
+    ObjectNode run = golden(Route.RUN);
+    run.withObjectProperty("hyperparameters").put("folds", 5);
+    run.withObjectProperty("result").put("bestEpoch", 2);
+    Steering steering = new Steering(SteerKey.LEARNING_RATE, 1, 1, Instant.EPOCH, null);
+    run.putArray("steering").add(Json.tree(Json.bytes(steering)));
+    RecordingSample recording =
+        new RecordingSample(List.of(text.get()), 2, List.of(List.of(0f, 1f)));
+    ItemSample sample = new ItemSample(text.get(), null, null, null, null, null, null, recording);
+    List<AssessedItem> items =
+        List.of(new AssessedItem(new Place("test", 3, sample), "1", "2", null, List.of()));
+    Remedy inspect = new Remedy(Remedy.INSPECT, Map.of());
+    Assessment assessment =
+        new Assessment(
+            Estimate.ofAccuracy(0.5, 0.5, 100, 100),
+            List.of(new Finding(FindingCode.WEAKER_MODEL.name(), List.of(), text.get(), inspect)),
+            List.of(new ClassFigures(text.get(), 0, 0, 0, null, null)),
+            null,
+            List.of(),
+            Collections.nCopies(16, new ColumnImportance(text.get(), number.get(), number.get())),
+            ItemPage.of(items),
+            new ItemPage(7, items),
+            List.of());
+    return new ReportContent(
+        Json.read(Json.bytes(run), RunView.class), null, null, assessment, List.of(epoch(1)));
   }
 
   private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {

@@ -1,0 +1,56 @@
+package io.trainyard.node.report;
+
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.report.Plot.Ink;
+import io.trainyard.node.report.Plot.Point;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The loss and the score after each epoch. */
+record LearningSection(ReportContent content) {
+  Plot loss() {
+    List<Point> training = curve(Metric.Epoch::trainLoss);
+    List<Point> validation = curve(Metric.Epoch::validationLoss);
+    DoubleStream losses =
+        Stream.concat(training.stream(), validation.stream()).mapToDouble(Point::y);
+    Axis up = Axis.around("Loss", DoubleStream.concat(DoubleStream.of(0), losses), 0);
+    return new Plot("Loss after each epoch", epochAxis(), up)
+        .line("training", Ink.SECOND, training)
+        .line("validation", Ink.FIRST, validation);
+  }
+
+  @Nullable Plot scores() {
+    if (content.isNumber()) {
+      return plot("Error", "Mean absolute error", curve(Metric.Epoch::validationError));
+    }
+    Stream<Point> shares = curve(Metric.Epoch::validationAccuracy).stream();
+    return plot(
+        "Accuracy", "Accuracy (%)", shares.map(p -> new Point(p.x(), 100 * p.y())).toList());
+  }
+
+  private @Nullable Plot plot(String name, String axisTitle, List<Point> scores) {
+    if (scores.isEmpty()) {
+      return null;
+    }
+    Integer best = content.result().bestEpoch();
+    List<Point> kept = scores.stream().filter(at -> best != null && at.x() == best).toList();
+    String mark = content.hasFolds() ? "mean epoch that the folds kept" : "kept as the model";
+    Axis up = Axis.around(axisTitle, scores.stream().mapToDouble(Point::y), 0);
+    return new Plot(name + " after each epoch", epochAxis(), up)
+        .line("validation", Ink.FIRST, scores)
+        .dots(mark, Ink.SECOND, 5, kept);
+  }
+
+  private Axis epochAxis() {
+    return Axis.around("Epoch", content.epochs().stream().mapToDouble(Metric.Epoch::epoch), 1);
+  }
+
+  private List<Point> curve(Function<Metric.Epoch, @Nullable Double> value) {
+    return content.epochs().stream()
+        .flatMap(one -> Stream.ofNullable(value.apply(one)).map(y -> new Point(one.epoch(), y)))
+        .toList();
+  }
+}

@@ -1,0 +1,75 @@
+package io.trainyard.node.report;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.RoundedEstimate;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** How good the model is, and what to do next. */
+record VerdictSection(ReportContent content) {
+  record Advice(String text, boolean linksToMistakes, @Nullable String command) {}
+
+  record Score(Estimate estimate) {
+    String items() {
+      return Words.amount((double) estimate.items());
+    }
+
+    List<Bar> bars() {
+      RoundedEstimate rounded = estimate.rounded();
+      double end = rounded.metric().isShare() ? 1 : Math.max(estimate.baseline(), estimate.high());
+      return List.of(
+          Bar.of(
+              "This model",
+              text(rounded.value()),
+              false,
+              end,
+              estimate.value(),
+              estimate.low(),
+              estimate.high()),
+          Bar.of(
+              "Always guessing", text(rounded.baseline()), true, end, estimate.baseline(), 0, 0));
+    }
+
+    private String text(BigDecimal figure) {
+      return (estimate.rounded().metric().isShare() ? "%s %% right" : "off by %s")
+          .formatted(RoundedEstimate.text(figure, Locale.US));
+    }
+  }
+
+  @Nullable Score score() {
+    Estimate estimate = content.assessment().estimate();
+    return estimate == null ? null : new Score(estimate);
+  }
+
+  /** What users should read before the estimate. */
+  List<Advice> caveats() {
+    return findings().filter(Finding::leadsTheVerdict).map(this::advice).toList();
+  }
+
+  List<Advice> nextSteps() {
+    return findings().filter(one -> !one.leadsTheVerdict()).map(this::advice).toList();
+  }
+
+  boolean hasNextSteps() {
+    return !nextSteps().isEmpty();
+  }
+
+  private Stream<Finding> findings() {
+    return content.assessment().findings().stream();
+  }
+
+  private Advice advice(Finding finding) {
+    Remedy remedy = finding.remedy();
+    if (remedy.action().equals(Remedy.INSPECT)) {
+      // Its command would write this report.
+      return new Advice(finding.text(), !content.assessment().mistakes().items().isEmpty(), null);
+    }
+    return new Advice(finding.text(), false, remedy.command(content.run().runId()).orElse(null));
+  }
+}
