@@ -1,6 +1,7 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
@@ -18,6 +19,10 @@ record VerdictSection(ReportContent content) {
   record Score(Estimate estimate) {
     String items() {
       return Words.amount((double) estimate.items());
+    }
+
+    @Nullable String nearChance() {
+      return estimate.beatsBaseline() ? null : Sentences.PLAIN.get("verdict.nearChance");
     }
 
     List<Bar> bars() {
@@ -45,6 +50,10 @@ record VerdictSection(ReportContent content) {
   @Nullable Score score() {
     Estimate estimate = content.assessment().estimate();
     return estimate == null ? null : new Score(estimate);
+  }
+
+  String noScore() {
+    return Sentences.PLAIN.get("verdict.none");
   }
 
   /** What users should read before the estimate. */

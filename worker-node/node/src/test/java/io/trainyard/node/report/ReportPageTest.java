@@ -2,7 +2,9 @@ package io.trainyard.node.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ItemPage;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Random;
@@ -137,6 +139,26 @@ class ReportPageTest {
             "test item 4");
     assertThat(all(page, "polyline").map(one -> one.getAttribute("points")))
         .containsExactly("0,44 480,4 ");
+  }
+
+  @Test
+  void withoutHeldOutItemsItSaysThatThereIsNoScore() throws Exception {
+    RunView run = plain.content(false).run();
+    Assessment none =
+        new Assessment(
+            null,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.EMPTY,
+            ItemPage.EMPTY,
+            List.of());
+
+    assertThat(text(parse(new ReportContent(run, null, null, none, List.of()))))
+        .contains("No item was held out")
+        .doesNotContain("Expect about");
   }
 
   @Test
