@@ -8,15 +8,20 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +48,8 @@ final class CassandraSchema {
   /** How long new nodes may take to agree on the schema. */
   private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(20);
 
+  private static final Pattern TABLE = Pattern.compile("CREATE TABLE (\\w+) ([^;]+);");
+
   private final CqlSession session;
   private final CassandraSettings settings;
 
@@ -51,39 +58,18 @@ final class CassandraSchema {
     this.settings = settings;
   }
 
-  private static Map<String, String> tables() {
-    Map<String, String> tables = new LinkedHashMap<>();
-    tables.put(
-        "blobs",
-        "(id text PRIMARY KEY, kind text, codec text, raw_bytes bigint, stored_bytes bigint, parts"
-            + " int, under_replicated boolean, stored_at timestamp, attributes map<text, text>)");
-    tables.put(
-        "blob_parts",
-        "(blob_id text, part int, bytes blob, crc32c int, PRIMARY KEY (blob_id, part))");
-    tables.put(
-        "under_replicated",
-        "(yard text, kind text, id text, since timestamp, PRIMARY KEY (yard, kind, id))");
-    tables.put(
-        "datasets",
-        "(yard text, id text, name text, description text, sources set<text>, PRIMARY KEY (yard,"
-            + " id))");
-    tables.put(
-        "embeddings",
-        "(chunk_id text, embedding text, first_item int, items int, worker text, bytes blob,"
-            + " crc32c int, PRIMARY KEY (chunk_id, embedding, first_item, items))");
-    tables.put(
-        "run_metrics",
-        "(run_id text, attempt int, sequence bigint, point text,"
-            + " PRIMARY KEY (run_id, attempt, sequence))");
-    tables.put("run_metric_samples", "(run_id text PRIMARY KEY, sample blob)");
-    tables.put(
-        "run_logs",
-        "(run_id text, attempt int, sequence bigint, node_id text, at timestamp, line text,"
-            + " PRIMARY KEY (run_id, attempt, sequence, node_id, at))");
-    tables.put(
-        "predict_tokens",
-        "(yard text, hash text, description text, revoked boolean, PRIMARY KEY (yard, hash))");
-    return tables;
+  /** The columns and keys of each table, by its name. */
+  static Map<String, String> tables() {
+    try (InputStream in = CassandraSchema.class.getResourceAsStream("tables.cql")) {
+      Map<String, String> tables = new LinkedHashMap<>();
+      TABLE
+          .matcher(new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8))
+          .results()
+          .forEach(table -> tables.put(table.group(1), table.group(2)));
+      return tables;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Creates missing tables, and then waits until every node that keeps copies knows them. */

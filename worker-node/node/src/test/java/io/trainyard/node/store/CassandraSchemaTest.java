@@ -5,6 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class CassandraSchemaTest {
+  @Test
+  void everyTableIsReadWithItsKey() {
+    assertThat(CassandraSchema.tables())
+        .containsOnlyKeys(
+            "blobs",
+            "blob_parts",
+            "under_replicated",
+            "datasets",
+            "embeddings",
+            "run_metrics",
+            "run_metric_samples",
+            "run_logs",
+            "predict_tokens")
+        .allSatisfy(
+            (name, columns) ->
+                assertThat(columns).startsWith("(").contains("PRIMARY KEY").endsWith(")"));
+  }
 
   /** A real table would hide a missing option, because the next master upgrades it. */
   @Test
