@@ -3,26 +3,19 @@ package io.trainyard.desktop.page.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
-import io.trainyard.desktop.cluster.ClusterAddress;
-import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.home.DesktopSettingsStore;
 import io.trainyard.desktop.kind.picture.DrawingPad;
 import io.trainyard.desktop.kind.picture.HandDrawing;
 import io.trainyard.desktop.kind.picture.HandDrawing.Point;
-import io.trainyard.desktop.live.FeedListener;
-import io.trainyard.desktop.live.FeedStatus;
-import io.trainyard.desktop.live.LiveFeeds;
-import io.trainyard.desktop.log.LogBuffer;
-import io.trainyard.desktop.page.Navigation;
+import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.PageName;
-import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -37,14 +30,7 @@ import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.application.Platform;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.event.Event;
 import javafx.scene.Node;
@@ -59,6 +45,7 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,24 +57,27 @@ class ModelsPageTest {
 
   @TempDir Path folder;
   private final FakeModelApi api = new FakeModelApi();
-  private final ManualTaskExecutor held = new ManualTaskExecutor();
-  private final FakeConnection connection = new FakeConnection();
+  private final FakeWindow window = new FakeWindow();
+  private final ManualTaskExecutor held = window.tasks();
+  private final TestMaster master = new TestMaster();
+  private final FakeConnection connection = new FakeConnection(master.client());
 
   @BeforeAll
   static void toolkit() throws Exception {
-    CompletableFuture<Boolean> up = new CompletableFuture<>();
-    try {
-      Platform.startup(() -> up.complete(true));
-    } catch (IllegalStateException e) {
-      up.complete(false); // Another test has already started it.
-    }
-    up.get(60, TimeUnit.SECONDS);
-    Platform.setImplicitExit(false);
-    onWindow(
+    WindowThread.start();
+    WindowThread.get(
         () -> {
           StyleSheets.loadFonts();
           return true;
         });
+  }
+
+  @AfterEach
+  void nothingFailedOrOpened() {
+    master.close();
+    assertThat(window.failures()).isEmpty();
+    assertThat(window.notifications()).isEmpty();
+    assertThat(window.opened()).isEmpty();
   }
 
   @Test
@@ -95,13 +85,13 @@ class ModelsPageTest {
     api.models.add(FakeModelApi.model("cnn-19", ModelType.CNN, 0.9881, "production"));
     api.models.add(FakeModelApi.model("mlp-44", ModelType.MLP, 0.9762));
     api.models.add(FakeModelApi.model("cnn-4", ModelType.CNN, 0.9127, "before"));
-    connection.runs(
+    showRuns(
         FakeModelApi.learning("live-20", ModelType.CNN, 1, 400L),
         FakeModelApi.learning("live-3", ModelType.LSTM, 2, 900L));
 
     for (Theme theme : Theme.values()) {
       List<String> words =
-          onWindow(
+          WindowThread.get(
               () -> {
                 ModelsPage page = shown(theme);
                 table(page).getSelectionModel().selectRange(0, 3);
@@ -126,7 +116,7 @@ class ModelsPageTest {
     api.models.add(FakeModelApi.model("plain", ModelType.CNN, 0.9881));
 
     List<String> words =
-        onWindow(
+        WindowThread.get(
             () -> {
               ModelsPage page = shown(Theme.LIGHT);
               table(page).getSelectionModel().selectAll();
@@ -144,7 +134,7 @@ class ModelsPageTest {
   @Test
   void explainsHowToGetAModelWhenThereIsNone() throws Exception {
     List<String> words =
-        onWindow(
+        WindowThread.get(
             () -> {
               ModelsPage page = shown(Theme.DARK);
               picture(page, Theme.DARK, "models-empty");
@@ -158,7 +148,7 @@ class ModelsPageTest {
   void offersTheCommandsOfTheSelectedModelInAMenu() throws Exception {
     api.models.add(FakeModelApi.model("cnn-19", ModelType.CNN, 0.9881, "production"));
 
-    List<String> offered = onWindow(() -> offered(shown(Theme.DARK)));
+    List<String> offered = WindowThread.get(() -> offered(shown(Theme.DARK)));
 
     assertThat(offered)
         .contains("Download as ONNX", "Add label…", "Remove label production", "Delete…");
@@ -169,14 +159,14 @@ class ModelsPageTest {
     api.models.add(FakeModelApi.model("digits", ModelType.CNN, 0.98, "first"));
     api.models.add(FakeModelApi.model("ship", ModelType.MLP, 0.8, "second"));
     api.details.put("ship", FakeModelApi.tableDetails("ship"));
-    ModelsPage page = onWindow(() -> shown(Theme.DARK));
+    ModelsPage page = WindowThread.get(() -> shown(Theme.DARK));
     assertShown(page, "digits", "Remove label first");
 
     // A model with other inputs cannot stand beside the first.
     change(() -> table(page).getSelectionModel().select(1));
     assertShown(page, "ship", "Remove label second");
 
-    change(() -> connection.runs(FakeModelApi.learning("live", ModelType.CNN, 1, 400L)));
+    change(() -> showRuns(FakeModelApi.learning("live", ModelType.CNN, 1, 400L)));
     assertShown(page, "ship", "Remove label second");
 
     change(() -> table(page).getSortOrder().add(column(table(page), "Expected score")));
@@ -190,18 +180,23 @@ class ModelsPageTest {
   void offersNoActionWhileSeveralModelsAreCompared() throws Exception {
     Stream.of("a", "b", "c", "d", "e")
         .forEach(run -> api.models.add(FakeModelApi.model(run, ModelType.CNN, 0.9)));
-    ModelsPage page = onWindow(() -> shown(Theme.DARK));
+    ModelsPage page = WindowThread.get(() -> shown(Theme.DARK));
 
     change(() -> table(page).getSelectionModel().selectAll());
 
-    assertThat(onWindow(() -> highlighted(page))).containsExactly("b", "c", "d", "e");
-    assertThat(onWindow(() -> offered(page))).containsExactly("Select one model first");
+    assertThat(WindowThread.get(() -> highlighted(page))).containsExactly("b", "c", "d", "e");
+    assertThat(WindowThread.get(() -> offered(page))).containsExactly("Select one model first");
     assertThat(((Parent) page.actions().get(1)).getChildrenUnmodifiable())
         .allMatch(Node::isDisabled);
   }
 
+  private void showRuns(RunView... runs) {
+    connection.setSnapshot(
+        new ClusterSnapshot(null, null, List.of(runs), DatasetNames.NONE, FakeModelApi.NOW));
+  }
+
   private void change(Runnable action) throws Exception {
-    onWindow(
+    WindowThread.get(
         () -> {
           action.run();
           held.doAll();
@@ -216,11 +211,11 @@ class ModelsPageTest {
   }
 
   private static void assertShown(ModelsPage page, String run, String command) throws Exception {
-    assertThat(onWindow(() -> highlighted(page))).containsExactly(run);
-    assertThat(onWindow(() -> words(page.trying())))
+    assertThat(WindowThread.get(() -> highlighted(page))).containsExactly(run);
+    assertThat(WindowThread.get(() -> words(page.trying())))
         .filteredOn(word -> word.startsWith("mnist-"))
         .containsExactly("mnist-" + run);
-    assertThat(onWindow(() -> offered(page))).contains(command);
+    assertThat(WindowThread.get(() -> offered(page))).contains(command);
   }
 
   @Test
@@ -228,7 +223,7 @@ class ModelsPageTest {
     api.models.add(FakeModelApi.pretrained("a", 0.95, 0.99));
     api.models.add(FakeModelApi.model("b", ModelType.CNN, 0.97));
     TableView<ModelRow> table =
-        onWindow(
+        WindowThread.get(
             () -> {
               TableView<ModelRow> shown = table(shown(Theme.DARK));
               shown.getSortOrder().add(column(shown, "Expected score"));
@@ -236,9 +231,9 @@ class ModelsPageTest {
             });
     assertThat(accuracies(table)).containsExactly(0.97, 0.95);
 
-    onWindow(
+    WindowThread.get(
         () -> {
-          connection.runs(FakeModelApi.learning("live", ModelType.CNN, 1, 400L));
+          showRuns(FakeModelApi.learning("live", ModelType.CNN, 1, 400L));
           return table;
         });
 
@@ -258,7 +253,7 @@ class ModelsPageTest {
   }
 
   private static List<Double> accuracies(TableView<ModelRow> table) throws Exception {
-    return onWindow(
+    return WindowThread.get(
         () -> table.getItems().stream().map(row -> Score.accuracyOf(row.expectedScore())).toList());
   }
 
@@ -276,30 +271,29 @@ class ModelsPageTest {
 
   private ModelsPage shown(Theme theme) {
     ModelsPage page = new ModelsPage(desktop(theme), api);
-    StackPane window = new StackPane(page.node());
-    Scene scene = new Scene(window, WIDTH, HEIGHT);
+    StackPane root = new StackPane(page.node());
+    Scene scene = new Scene(root, WIDTH, HEIGHT);
     StyleSheets.apply(scene, theme);
     Stage stage = new Stage();
     stage.setScene(scene);
     stage.show();
     page.onShown();
     held.doAll();
-    window.applyCss();
-    window.layout();
+    root.applyCss();
+    root.layout();
     return page;
   }
 
   private PageContext desktop(Theme theme) {
-    Unused unused = new Unused();
     return new PageContext(
         connection,
-        unused,
+        window,
         held.tasks(),
         new Translations(Language.ENGLISH),
         DesktopSettingsStore.open(folder.resolve("desktop.json"), held.tasks()),
         new ActiveTheme(theme),
-        unused,
-        unused,
+        window,
+        window,
         Clock.fixed(FakeModelApi.NOW, ZoneOffset.UTC));
   }
 
@@ -334,128 +328,5 @@ class ModelsPageTest {
         .filter(Label.class::isInstance)
         .map(label -> ((Label) label).getText())
         .toList();
-  }
-
-  private static <T> T onWindow(Supplier<T> work) throws Exception {
-    CompletableFuture<T> done = new CompletableFuture<>();
-    Platform.runLater(
-        () -> {
-          try {
-            done.complete(work.get());
-          } catch (RuntimeException | AssertionError e) {
-            done.completeExceptionally(e);
-          }
-        });
-    return done.get(60, TimeUnit.SECONDS);
-  }
-
-  private static final class FakeConnection implements ClusterConnection {
-    private final ReadOnlyObjectWrapper<ConnectionState> connectionState =
-        new ReadOnlyObjectWrapper<>(new ConnectionState.NoCluster());
-    private final ReadOnlyObjectWrapper<ClusterSnapshot> clusterSnapshot =
-        new ReadOnlyObjectWrapper<>(ClusterSnapshot.EMPTY);
-
-    void runs(RunView... runs) {
-      clusterSnapshot.set(
-          new ClusterSnapshot(null, null, List.of(runs), DatasetNames.NONE, FakeModelApi.NOW));
-    }
-
-    @Override
-    public ReadOnlyObjectProperty<ConnectionState> state() {
-      return connectionState.getReadOnlyProperty();
-    }
-
-    @Override
-    public ReadOnlyObjectProperty<ClusterSnapshot> snapshot() {
-      return clusterSnapshot.getReadOnlyProperty();
-    }
-
-    @Override
-    public TrainyardClient client() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Optional<ClusterAddress> address() {
-      return Optional.empty();
-    }
-
-    @Override
-    public LogBuffer log() {
-      return new LogBuffer();
-    }
-
-    @Override
-    public void updateRun(RunView run) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void refresh() {
-      throw new UnsupportedOperationException();
-    }
-  }
-
-  /** Services that this page uses only after a click. */
-  private static final class Unused implements LiveFeeds, UserNotifications, Navigation {
-    @Override
-    public void addData(List<Path> files) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Feed follow(String runId, FeedListener listener) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ReadOnlyObjectProperty<FeedStatus> status() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void show(Notification notification) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void failed(String whatWasAsked, Exception failure) {
-      throw new UnsupportedOperationException(whatWasAsked, failure);
-    }
-
-    @Override
-    public void open(PageName page) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void openRun(String runId) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void openSearch(String searchId) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void compare(List<String> runIds) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void startLocalCluster() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void trainOn(String dataset) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void cloneWithEdits(RunView run) {
-      throw new UnsupportedOperationException();
-    }
   }
 }
