@@ -37,6 +37,16 @@ public record PageContext(
     Navigation navigation,
     Clock clock) {
 
+  /** Starts a task that handles its own failure. */
+  public RunningTask start(BackgroundTask<?> task) {
+    return tasks.start(task);
+  }
+
+  /** Tells the user that something they asked for is done. */
+  public void succeeded(String title, String detail) {
+    notifications.show(UserNotifications.Kind.SUCCESS, title, detail);
+  }
+
   /** Runs a task in the background, shows its progress and reports a failure. */
   public <T> RunningTask run(String title, BlockingWork<T> work, Consumer<? super T> onSuccess) {
     return tasks.start(

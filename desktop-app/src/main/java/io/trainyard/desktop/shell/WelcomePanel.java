@@ -181,7 +181,7 @@ final class WelcomePanel {
   }
 
   private void begin(BackgroundTask<?> start) {
-    RunningTask running = context.tasks().start(start);
+    RunningTask running = context.start(start);
     starting = running;
     running.onEnd(this::onTaskEnd);
   }

@@ -85,12 +85,10 @@ final class PictureInput implements ItemInput {
     stop();
     String title = texts.get("models.openThis", file.getFileName());
     loading =
-        context
-            .tasks()
-            .start(
-                BackgroundTask.unlisted(title, progress -> read(file))
-                    .onSuccess((Loaded picture) -> loaded(file, picture))
-                    .onFailure(failure -> context.notifications().failed(title, failure)));
+        context.start(
+            BackgroundTask.unlisted(title, progress -> read(file))
+                .onSuccess((Loaded picture) -> loaded(file, picture))
+                .onFailure(failure -> context.notifications().failed(title, failure)));
   }
 
   private void loaded(Path file, Loaded picture) {

@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.run.ChartFactory;
 import io.trainyard.desktop.page.run.ChartPreferences;
 import io.trainyard.desktop.page.run.ComparisonCharts;
@@ -20,8 +21,6 @@ import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.value.ObservableValue;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Side;
 import javafx.scene.Node;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /** Compares runs: their curves in shared charts, their settings and results in a table. */
-public final class ComparePage implements SelectedRunsPage {
+public final class ComparePage extends TitledPage implements SelectedRunsPage {
   private static final double MAX_NAME_WIDTH = 220;
   private static final int MAX_OFFERED = 25;
   private static final double WIDTH_FOR_SMOOTHING = 350;
@@ -57,9 +56,9 @@ public final class ComparePage implements SelectedRunsPage {
   private final ScrollPane tableScroll;
   private final VBox page = new VBox();
   private final Button add = new Button();
-  private final ReadOnlyStringWrapper title = new ReadOnlyStringWrapper();
 
   public ComparePage(PageContext context) {
+    super(PageName.COMPARE, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new CompareViewModel(context);
@@ -69,7 +68,6 @@ public final class ComparePage implements SelectedRunsPage {
     this.curves = ComparisonCharts.of(factory, texts.get("compare.empty"));
     this.table = new CompareTable(texts, context.activeTheme());
     this.tableScroll = new ScrollPane(table);
-    title.set(texts.get("compare.title"));
     build();
     bind();
     refresh();
@@ -184,16 +182,6 @@ public final class ComparePage implements SelectedRunsPage {
     if (!runIds.isEmpty()) {
       viewModel.show(runIds);
     }
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.COMPARE;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

@@ -146,29 +146,27 @@ public final class CompareViewModel implements AutoCloseable {
       return;
     }
     loading = true;
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(context.texts().get("compare.title"), progress -> compare(ids))
-                .onSuccess(
-                    loaded -> {
-                      loading = false;
-                      if (ids.equals(ids())) {
-                        comparison.set(loaded);
-                      } else {
-                        load();
-                      }
-                    })
-                .onFailure(
-                    failure -> {
-                      loading = false;
-                      if (!ids.equals(ids())) {
-                        load();
-                      } else if (comparison.get() == null) {
-                        String what = context.texts().get("compare.failed");
-                        context.notifications().failed(what, failure);
-                      }
-                    }));
+    context.start(
+        BackgroundTask.unlisted(context.texts().get("compare.title"), progress -> compare(ids))
+            .onSuccess(
+                loaded -> {
+                  loading = false;
+                  if (ids.equals(ids())) {
+                    comparison.set(loaded);
+                  } else {
+                    load();
+                  }
+                })
+            .onFailure(
+                failure -> {
+                  loading = false;
+                  if (!ids.equals(ids())) {
+                    load();
+                  } else if (comparison.get() == null) {
+                    String what = context.texts().get("compare.failed");
+                    context.notifications().failed(what, failure);
+                  }
+                }));
   }
 
   private Comparison compare(List<String> ids) {

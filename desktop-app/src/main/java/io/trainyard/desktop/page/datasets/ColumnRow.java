@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     this.viewModel = viewModel;
     this.texts = texts;
     use.getItems().setAll(ColumnRole.values());
-    use.setConverter(converter());
+    use.setConverter(new ChoiceNames<>(texts::use));
     use.setOnAction(event -> chosen());
     setWidth(name, NAME_WIDTH);
     use.setMinWidth(USE_WIDTH);
@@ -64,20 +64,6 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     label.setMinWidth(width);
     label.setPrefWidth(width);
     label.setMaxWidth(width);
-  }
-
-  private StringConverter<ColumnRole> converter() {
-    return new StringConverter<>() {
-      @Override
-      public String toString(@Nullable ColumnRole one) {
-        return one == null ? "" : texts.use(one);
-      }
-
-      @Override
-      public ColumnRole fromString(String text) {
-        throw new UnsupportedOperationException("The use is selected from a list.");
-      }
-    };
   }
 
   /** Also called when this cell shows another column, which changes nothing. */

@@ -6,17 +6,15 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -29,7 +27,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Lists datasets and uploads, shows what the selected one contains, and offers to train on it. */
-public final class DatasetsPage implements Page {
+public final class DatasetsPage extends TitledPage {
   /** Between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
 
@@ -41,7 +39,6 @@ public final class DatasetsPage implements Page {
   private final DatasetsViewModel viewModel;
   private final UploadPreviewViewModel previewViewModel;
   private final UploadPreviewView preview;
-  private final ReadOnlyStringWrapper title;
   private final Label count = LabelFactory.muted("");
   private final List<Node> actions;
   private final HBox node = new HBox(16);
@@ -59,6 +56,7 @@ public final class DatasetsPage implements Page {
   }
 
   DatasetsPage(PageContext context, DatasetApi api) {
+    super(PageName.DATASETS, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.datasetTexts = new DatasetTexts(texts);
@@ -66,7 +64,6 @@ public final class DatasetsPage implements Page {
         new DatasetsViewModel(api, context.tasks(), texts, context.notifications()::failed);
     this.previewViewModel = new UploadPreviewViewModel(api, context.tasks(), texts, viewModel);
     this.preview = new UploadPreviewView(previewViewModel, datasetTexts, this::discard);
-    this.title = new ReadOnlyStringWrapper(texts.get("datasets.title"));
     this.uploadOptions = new UploadOptionsPane(texts, this::upload);
     this.items = new ItemsCards(texts);
     this.details = new DatasetDetailsCard(viewModel, datasetTexts);
@@ -191,16 +188,6 @@ public final class DatasetsPage implements Page {
 
   private void upload(List<Path> given) {
     viewModel.upload(given, uploadOptions::applyTo);
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.DATASETS;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

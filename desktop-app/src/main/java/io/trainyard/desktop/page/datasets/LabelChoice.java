@@ -4,14 +4,13 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.HBox;
-import javafx.util.StringConverter;
-import org.jspecify.annotations.Nullable;
 
 /** Which column of an uploaded table is predicted, and whether as classes or as a number. */
 final class LabelChoice {
@@ -32,7 +31,7 @@ final class LabelChoice {
     kind.setId("label-kind");
     kind.setAccessibleText(texts.get("datasets.predict.kind"));
     kind.getItems().setAll(LabelKind.values());
-    kind.setConverter(converter(texts));
+    kind.setConverter(new ChoiceNames<>(one -> texts.get("datasets.predict." + one.word())));
     kind.valueProperty().addListener((o, before, now) -> chosen());
     node = LabelFactory.line(8, column, kind);
     node.managedProperty().bind(node.visibleProperty());
@@ -44,20 +43,6 @@ final class LabelChoice {
 
   Node node() {
     return node;
-  }
-
-  private static StringConverter<LabelKind> converter(Translations texts) {
-    return new StringConverter<>() {
-      @Override
-      public String toString(@Nullable LabelKind one) {
-        return one == null ? "" : texts.get("datasets.predict." + one.word());
-      }
-
-      @Override
-      public LabelKind fromString(String text) {
-        throw new UnsupportedOperationException("The kind is selected from a list.");
-      }
-    };
   }
 
   private void show() {

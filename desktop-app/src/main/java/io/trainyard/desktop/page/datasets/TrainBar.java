@@ -101,14 +101,12 @@ final class TrainBar extends VBox {
     }
     askedFor = content;
     showUnknown("datasets.choosing");
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(
-                    id, progress -> context.connection().client().datasets().defaults(id))
-                .onSuccess(defaults -> ifAsked(content, () -> showRecommended(defaults)))
-                // Training needs no recommendation, and reports what is wrong.
-                .onFailure(failure -> ifAsked(content, this::failed)));
+    context.start(
+        BackgroundTask.unlisted(
+                id, progress -> context.connection().client().datasets().defaults(id))
+            .onSuccess(defaults -> ifAsked(content, () -> showRecommended(defaults)))
+            // Training needs no recommendation, and reports what is wrong.
+            .onFailure(failure -> ifAsked(content, this::failed)));
   }
 
   private void failed() {

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +14,7 @@ import javafx.stage.FileChooser;
 record AnswerSaving(PageContext context) {
   /** Writes the file, on a background thread. */
   interface Content {
-    void writeTo(Path target) throws IOException;
+    void writeTo(Path destination) throws IOException;
   }
 
   /**
@@ -32,21 +31,15 @@ record AnswerSaving(PageContext context) {
     }
     String name = String.valueOf(source.getFileName()).replaceFirst("\\.[^.]*$", "");
     chooser.setInitialFileName(texts.get("models.file.name", name));
-    File target = chooser.showSaveDialog(owner.getScene().getWindow());
-    if (target != null) {
+    File destination = chooser.showSaveDialog(owner.getScene().getWindow());
+    if (destination != null) {
       context.run(
           chooser.getTitle(),
           progress -> {
-            content.writeTo(target.toPath());
-            return target;
+            content.writeTo(destination.toPath());
+            return destination;
           },
-          saved ->
-              context
-                  .notifications()
-                  .show(
-                      UserNotifications.Kind.SUCCESS,
-                      texts.get("models.file.saved"),
-                      saved.toString()));
+          saved -> context.succeeded(texts.get("models.file.saved"), saved.toString()));
     }
   }
 }

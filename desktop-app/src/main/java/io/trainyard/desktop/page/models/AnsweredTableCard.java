@@ -90,15 +90,12 @@ final class AnsweredTableCard {
 
   void start(ModelRow model, ModelDetails details, Path file) {
     RunningTask started =
-        context
-            .tasks()
-            .start(
-                BackgroundTask.of(
-                        texts.get("models.sorting", model.name()),
-                        progress -> answer(model, file, progress))
-                    .onSuccess((AnsweredTable table) -> show(table, details, file))
-                    .onFailure(
-                        failure -> showProblem(FailureMessage.of(texts, failure).happened())));
+        context.start(
+            BackgroundTask.of(
+                    texts.get("models.sorting", model.name()),
+                    progress -> answer(model, file, progress))
+                .onSuccess((AnsweredTable table) -> show(table, details, file))
+                .onFailure(failure -> showProblem(FailureMessage.of(texts, failure).happened())));
     task = started;
     // The status bar can cancel it, too.
     started.onEnd(
@@ -111,13 +108,13 @@ final class AnsweredTableCard {
 
   private AnsweredTable answer(ModelRow model, Path file, TaskProgressReporter progress)
       throws IOException {
-    Path target = Files.createTempFile("trainyard-answers", ".csv");
-    target.toFile().deleteOnExit();
+    Path answers = Files.createTempFile("trainyard-answers", ".csv");
+    answers.toFile().deleteOnExit();
     TransferProgress sent =
         (bytes, total) ->
             progress.report(
                 bytes < total ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
-    return AnsweredTable.read(target, api.predictFile(model.runId(), file, target, sent));
+    return AnsweredTable.read(answers, api.predictFile(model.runId(), file, answers, sent));
   }
 
   private void show(AnsweredTable table, ModelDetails details, Path source) {
@@ -138,13 +135,14 @@ final class AnsweredTableCard {
     save.setDisable(false);
     save.setOnAction(
         event ->
-            new AnswerSaving(context).save(card, source, target -> copy(table.file(), target)));
+            new AnswerSaving(context)
+                .save(card, source, destination -> copy(table.file(), destination)));
   }
 
-  /** Files.copy would give the target the narrow rights of a temporary file. */
-  private static void copy(Path answers, Path target) throws IOException {
+  /** Files.copy would give the destination the narrow rights of a temporary file. */
+  private static void copy(Path answers, Path destination) throws IOException {
     try (InputStream in = Files.newInputStream(answers);
-        OutputStream out = Files.newOutputStream(target)) {
+        OutputStream out = Files.newOutputStream(destination)) {
       in.transferTo(out);
     }
   }

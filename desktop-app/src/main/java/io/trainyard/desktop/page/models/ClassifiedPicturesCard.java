@@ -104,7 +104,7 @@ final class ClassifiedPicturesCard {
         .save(
             card,
             Objects.requireNonNull(first.getParent()),
-            target -> Files.writeString(target, csv));
+            destination -> Files.writeString(destination, csv));
   }
 
   /** Cells share the width of the grid, and each is wide enough for the longest caption. */

@@ -53,14 +53,12 @@ final class FileAnswers {
     tableCard.reset(model, given);
     node.getChildren().setAll(tableCard.node());
     recognising =
-        context
-            .tasks()
-            .start(
-                BackgroundTask.unlisted(model.name(), progress -> details.items().recognise(given))
-                    .onSuccess((GivenFiles files) -> answer(model, details, files))
-                    .onFailure(
-                        failure ->
-                            tableCard.showProblem(FailureMessage.of(texts, failure).happened())));
+        context.start(
+            BackgroundTask.unlisted(model.name(), progress -> details.items().recognise(given))
+                .onSuccess((GivenFiles files) -> answer(model, details, files))
+                .onFailure(
+                    failure ->
+                        tableCard.showProblem(FailureMessage.of(texts, failure).happened())));
   }
 
   private void answer(ModelRow model, ModelDetails details, GivenFiles files) {

@@ -47,7 +47,7 @@ interface ModelApi {
 
   ModelDetails details(String runId);
 
-  void download(String modelId, ModelFormat format, Path target, TransferProgress progress);
+  void download(String modelId, ModelFormat format, Path destination, TransferProgress progress);
 
   void label(String runId, String label);
 
@@ -108,10 +108,10 @@ interface ModelApi {
 
       @Override
       public void download(
-          String modelId, ModelFormat format, Path target, TransferProgress progress) {
+          String modelId, ModelFormat format, Path destination, TransferProgress progress) {
         switch (format) {
-          case DL4J -> client.get().models().downloadWithEncoder(modelId, target, progress);
-          case ONNX -> client.get().models().downloadOnnx(modelId, target, progress);
+          case DL4J -> client.get().models().downloadWithEncoder(modelId, destination, progress);
+          case ONNX -> client.get().models().downloadOnnx(modelId, destination, progress);
         }
       }
 

@@ -5,7 +5,6 @@ import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.util.ArrayList;
@@ -78,12 +77,8 @@ final class ModelCommands {
           file.toPath(),
           texts.get("models.downloadThis", row.name()),
           done ->
-              context
-                  .notifications()
-                  .show(
-                      UserNotifications.Kind.SUCCESS,
-                      texts.get("models.downloaded"),
-                      texts.get(format.savedKey(), done)));
+              context.succeeded(
+                  texts.get("models.downloaded"), texts.get(format.savedKey(), done)));
     }
   }
 

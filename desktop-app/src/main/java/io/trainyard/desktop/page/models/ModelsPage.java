@@ -5,16 +5,14 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Lists models, and lets the user try the selected ones. */
-public final class ModelsPage implements Page {
+public final class ModelsPage extends TitledPage {
   private static final int UPDATES_PER_REFRESH = 5;
   private static final int UPDATES_PER_NEW_AGES = 30;
 
@@ -38,7 +36,6 @@ public final class ModelsPage implements Page {
   private final Translations texts;
   private final ModelsViewModel viewModel;
 
-  private final ReadOnlyStringWrapper title;
   private final Label summary = LabelFactory.of("", "muted");
   private final DisabledReason download;
   private final MenuButton actions = new MenuButton();
@@ -56,11 +53,11 @@ public final class ModelsPage implements Page {
   }
 
   ModelsPage(PageContext context, ModelApi api) {
+    super(PageName.MODELS, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.viewModel = new ModelsViewModel(api, context.tasks(), context.notifications()::failed);
     this.commands = new ModelCommands(context, viewModel, this::window);
-    this.title = new ReadOnlyStringWrapper(texts.get("models.title"));
     this.trying = new TryPane(context, api, viewModel.tried(), viewModel::toggle);
     this.table = new ModelsTable(viewModel, texts, context.clock());
     this.download =
@@ -198,16 +195,6 @@ public final class ModelsPage implements Page {
 
   TryPane trying() {
     return trying;
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.MODELS;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

@@ -156,7 +156,8 @@ final class ModelsViewModel {
   }
 
   /** Downloads the file of a finished model and reports progress. */
-  void download(ModelRow row, ModelFormat format, Path target, String title, Consumer<Path> done) {
+  void download(
+      ModelRow row, ModelFormat format, Path destination, String title, Consumer<Path> done) {
     String modelId = Objects.requireNonNull(row.modelId());
     tasks.start(
         BackgroundTask.<Path>of(
@@ -167,8 +168,8 @@ final class ModelsViewModel {
                           progress.report(
                               total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN,
                               "");
-                  api.download(modelId, format, target, moved);
-                  return target;
+                  api.download(modelId, format, destination, moved);
+                  return destination;
                 })
             .onSuccess(done)
             .onFailure(failure -> failureListener.accept(title, failure)));

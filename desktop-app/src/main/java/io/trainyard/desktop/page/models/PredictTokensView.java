@@ -208,12 +208,10 @@ final class PredictTokensView extends VBox {
   }
 
   private <T> RunningTask call(BlockingWork<T> work, Consumer<T> then) {
-    return context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(texts.get("models.token.title"), work)
-                .onSuccess(then)
-                .onFailure(this::failed));
+    return context.start(
+        BackgroundTask.unlisted(texts.get("models.token.title"), work)
+            .onSuccess(then)
+            .onFailure(this::failed));
   }
 
   private void failed(Exception failure) {

@@ -6,9 +6,9 @@ import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.DropInvitation;
 import io.trainyard.desktop.page.runs.RunEntry;
 import io.trainyard.desktop.text.ReasonTexts;
@@ -17,9 +17,7 @@ import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -32,7 +30,7 @@ import javafx.util.Duration;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Shows active, queued and finished runs, and the state of the services. */
-public final class OverviewPage implements Page {
+public final class OverviewPage extends TitledPage {
   private static final int MAX_WAITING = 5;
   private static final int MIN_ENDED = 4;
   private static final int MAX_ENDED = 14;
@@ -43,7 +41,6 @@ public final class OverviewPage implements Page {
 
   private final PageContext context;
   private final Translations texts;
-  private final ReadOnlyStringWrapper title;
   private final ActiveRunCards active;
   private final VBox waiting = new VBox();
   private final TitledCard waitingCard;
@@ -59,9 +56,9 @@ public final class OverviewPage implements Page {
   private boolean isNarrow;
 
   public OverviewPage(PageContext context) {
+    super(PageName.OVERVIEW, context.texts());
     this.context = context;
     this.texts = context.texts();
-    this.title = new ReadOnlyStringWrapper(texts.get("overview.title"));
     this.active = new ActiveRunCards(context);
     this.waitingCard = new TitledCard(texts.get("overview.waiting"), waiting);
     this.ended = new EndedRunsTable(context);
@@ -167,16 +164,6 @@ public final class OverviewPage implements Page {
     long lines = (long) ((node.getHeight() - HEIGHT_ABOVE_ENDED) / ENDED_ROW_HEIGHT);
     long left = active.hasMore() ? lines - 1 : lines;
     return Math.max(MIN_ENDED, Math.min(MAX_ENDED, left));
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.OVERVIEW;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

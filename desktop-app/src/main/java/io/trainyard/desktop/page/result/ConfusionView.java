@@ -66,14 +66,12 @@ final class ConfusionView extends HBox {
     String answer = matrix.nameOf(predicted);
     int request = ++requests;
     items.show(texts.get("run.confusion.loading", cell), List.of());
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(cell, progress -> find(run, actual, predicted, answer))
-                .onSuccess((List<AssessedItem> found) -> answer(request, cell, found))
-                .onFailure(
-                    failure ->
-                        answer(request, FailureMessage.of(texts, failure).happened(), List.of())));
+    context.start(
+        BackgroundTask.unlisted(cell, progress -> find(run, actual, predicted, answer))
+            .onSuccess((List<AssessedItem> found) -> answer(request, cell, found))
+            .onFailure(
+                failure ->
+                    answer(request, FailureMessage.of(texts, failure).happened(), List.of())));
   }
 
   /** Only items that are asked for by position have their file names and cells. */

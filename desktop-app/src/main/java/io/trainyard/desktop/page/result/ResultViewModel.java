@@ -79,19 +79,17 @@ final class ResultViewModel {
   void load() {
     RunView shown = Objects.requireNonNull(run);
     failure.set(Optional.empty());
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(shown.runId(), progress -> fetch(shown))
-                .onSuccess(
-                    (Loaded loaded) ->
-                        ifShown(
-                            shown,
-                            () -> {
-                              threshold.set(loaded.threshold());
-                              assessment.set(Optional.of(loaded.assessment()));
-                            }))
-                .onFailure(cause -> ifShown(shown, () -> failure.set(Optional.of(cause)))));
+    context.start(
+        BackgroundTask.unlisted(shown.runId(), progress -> fetch(shown))
+            .onSuccess(
+                (Loaded loaded) ->
+                    ifShown(
+                        shown,
+                        () -> {
+                          threshold.set(loaded.threshold());
+                          assessment.set(Optional.of(loaded.assessment()));
+                        }))
+            .onFailure(cause -> ifShown(shown, () -> failure.set(Optional.of(cause)))));
   }
 
   private Loaded fetch(RunView of) {

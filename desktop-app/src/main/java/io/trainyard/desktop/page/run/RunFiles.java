@@ -4,7 +4,6 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.Translations;
 import java.awt.image.BufferedImage;
@@ -88,10 +87,7 @@ record RunFiles(
             writer.write(run, file.toPath(), progress);
             return file;
           },
-          done ->
-              context
-                  .notifications()
-                  .show(Kind.SUCCESS, texts.get("run.export.done"), done.toString()));
+          done -> context.succeeded(texts.get("run.export.done"), done.toString()));
     }
   }
 }

@@ -10,7 +10,6 @@ import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
@@ -135,25 +134,23 @@ public final class RunViewModel implements AutoCloseable {
     }
     loading = true;
     RunView from = summary;
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(id, progress -> runs().find(id))
-                .onSuccess(
-                    loaded -> {
-                      if (id.equals(runId)) {
-                        loading = false;
-                        showRun(loaded);
-                        reloadIfChanged(from);
-                      }
-                    })
-                .onFailure(
-                    failure -> {
-                      if (id.equals(runId)) {
-                        loading = false;
-                        loadFailed(from, failure);
-                      }
-                    }));
+    context.start(
+        BackgroundTask.unlisted(id, progress -> runs().find(id))
+            .onSuccess(
+                loaded -> {
+                  if (id.equals(runId)) {
+                    loading = false;
+                    showRun(loaded);
+                    reloadIfChanged(from);
+                  }
+                })
+            .onFailure(
+                failure -> {
+                  if (id.equals(runId)) {
+                    loading = false;
+                    loadFailed(from, failure);
+                  }
+                }));
   }
 
   /** Reports only the first failure; the next update of the run list retries. */
@@ -247,9 +244,7 @@ public final class RunViewModel implements AutoCloseable {
         call,
         created -> {
           context.connection().updateRun(created);
-          context
-              .notifications()
-              .show(Kind.SUCCESS, text(key), text("run.made", RunTexts.name(created)));
+          context.succeeded(text(key), text("run.made", RunTexts.name(created)));
           context.navigation().openRun(created.runId());
         });
   }

@@ -94,16 +94,14 @@ final class RunCommandExecutor {
           }
           return answers;
         };
-    context
-        .tasks()
-        .start(
-            BackgroundTask.of(texts.get(command.key()), work)
-                .onSuccess(
-                    (List<RunView> answers) -> {
-                      answers.forEach(context.connection()::updateRun);
-                      then.run();
-                    })
-                .onFailure(failure -> failed(command, runs.get(done.get()), failure)));
+    context.start(
+        BackgroundTask.of(texts.get(command.key()), work)
+            .onSuccess(
+                (List<RunView> answers) -> {
+                  answers.forEach(context.connection()::updateRun);
+                  then.run();
+                })
+            .onFailure(failure -> failed(command, runs.get(done.get()), failure)));
   }
 
   /** The dialog has closed, and the user may be on another page. */

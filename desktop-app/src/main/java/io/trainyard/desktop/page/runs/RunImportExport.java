@@ -6,7 +6,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
@@ -34,7 +33,7 @@ final class RunImportExport {
     if (file == null) {
       return;
     }
-    Path target = file.toPath();
+    Path destination = file.toPath();
     List<String> ids = runs.stream().map(RunView::runId).toList();
     Export what = new Export(ids, List.of(), List.of(), withDatasets);
     context.run(
@@ -46,15 +45,11 @@ final class RunImportExport {
                 .transfers()
                 .export(
                     what,
-                    target,
+                    destination,
                     (bytes, total) -> progress.report(TaskProgressReporter.UNKNOWN, "")),
         index ->
-            context
-                .notifications()
-                .show(
-                    Kind.SUCCESS,
-                    texts.get("runs.exported", index.runs().size()),
-                    target.toString()));
+            context.succeeded(
+                texts.get("runs.exported", index.runs().size()), destination.toString()));
   }
 
   void importRuns(@Nullable Window over) {
@@ -77,12 +72,9 @@ final class RunImportExport {
 
   private void showImported(ImportAnswer answer) {
     boolean present = answer.status().equals(ImportAnswer.PRESENT);
-    context
-        .notifications()
-        .show(
-            Kind.SUCCESS,
-            texts.get(present ? "runs.importedBefore" : "runs.imported"),
-            texts.get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
+    context.succeeded(
+        texts.get(present ? "runs.importedBefore" : "runs.imported"),
+        texts.get("runs.importedWhat", answer.runs().size(), answer.datasets().size()));
     context.connection().refresh();
   }
 

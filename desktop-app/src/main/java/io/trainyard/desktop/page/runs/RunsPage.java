@@ -7,18 +7,16 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -37,7 +35,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /** Lists all runs in a table with filters, groups, commands and charts. */
-public final class RunsPage implements Page {
+public final class RunsPage extends TitledPage {
   /** The name of {@link SavedView} in desktop.json. */
   public static final String VIEW = "runs.view";
 
@@ -48,7 +46,6 @@ public final class RunsPage implements Page {
 
   private final PageContext context;
   private final Translations texts;
-  private final ReadOnlyStringWrapper title;
   private final Label count = LabelFactory.muted("");
   private final RunRows rows;
   private final RunsTable table;
@@ -87,9 +84,9 @@ public final class RunsPage implements Page {
    * @param metrics loads a selection of the metrics of a run; called by background threads
    */
   public RunsPage(PageContext context, Function<String, MetricHistory> metrics) {
+    super(PageName.RUNS, context.texts());
     this.context = context;
     this.texts = context.texts();
-    this.title = new ReadOnlyStringWrapper(texts.get("runs.title"));
     this.rows = new RunRows(() -> context.connection().snapshot().get().datasets());
     ChartedRuns charted = new ChartedRuns();
     RunCurves curves = new RunCurves(metrics, context.tasks(), context.clock());
@@ -312,16 +309,6 @@ public final class RunsPage implements Page {
   private void show(ClusterSnapshot snapshot) {
     rows.show(snapshot.runs(), snapshot.searches());
     rowsChanged();
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.RUNS;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

@@ -178,13 +178,11 @@ final class NewSearchForm {
   /** Asks which model types can learn the chosen dataset. */
   void loadSuitableModels() {
     String chosen = form.dataset().get();
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))
-                .onSuccess((ModelOptions known) -> use(chosen, known))
-                // The dataset may not be stored yet, and the cluster checks the search again.
-                .onFailure(failure -> use(chosen, ModelOptions.UNKNOWN)));
+    context.start(
+        BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))
+            .onSuccess((ModelOptions known) -> use(chosen, known))
+            // The dataset may not be stored yet, and the cluster checks the search again.
+            .onFailure(failure -> use(chosen, ModelOptions.UNKNOWN)));
   }
 
   /** Ignores the answer for a dataset that is no longer chosen. */
@@ -249,7 +247,6 @@ final class NewSearchForm {
     sending = true;
     updateStart();
     context
-        .tasks()
         .start(
             BackgroundTask.of(texts.get("search.start"), progress -> api.submit(request))
                 .onSuccess(this::started)

@@ -8,17 +8,15 @@ import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatePill;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** Lists searches for good hyperparameters, starts new ones, and shows one with its trials. */
-public final class SearchesPage implements Page {
+public final class SearchesPage extends TitledPage {
   private static final int UPDATES_PER_REFRESH = 2;
 
   private final PageContext context;
@@ -39,7 +37,6 @@ public final class SearchesPage implements Page {
   private final SearchesTable table;
   private final NewSearchForm form;
   private final SearchDetailsView details;
-  private final ReadOnlyStringWrapper title = new ReadOnlyStringWrapper();
   private final StatePill state = new StatePill();
   private final Label problem = LabelFactory.wrapped("", "warning-text");
   private final Button back;
@@ -59,6 +56,7 @@ public final class SearchesPage implements Page {
   }
 
   SearchesPage(PageContext context, SearchApi api) {
+    super(PageName.SEARCHES, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.searchTexts = new SearchTexts(texts);
@@ -125,13 +123,13 @@ public final class SearchesPage implements Page {
 
   private void showList() {
     viewModel.closeSearch();
-    title.set(texts.get("search.title"));
+    setTitle(texts.get("search.title"));
     showActions(create);
     replaceContent(list);
   }
 
   private void showForm() {
-    title.set(texts.get("search.new"));
+    setTitle(texts.get("search.new"));
     form.clusterChanged();
     form.loadSuitableModels();
     showActions(back);
@@ -142,7 +140,7 @@ public final class SearchesPage implements Page {
     if (now == null) {
       return;
     }
-    title.set(SearchTexts.name(now));
+    setTitle(SearchTexts.name(now));
     RowColumns.State shown = searchTexts.state(now);
     state.show(shown.tone(), shown.word());
     if (now.state() == SearchState.RUNNING) {
@@ -182,7 +180,7 @@ public final class SearchesPage implements Page {
     String action = texts.get(key);
     Alert question =
         ConfirmationDialogs.question(
-            texts, texts.get(key + ".title", title.get()), texts.get(key + ".text"), action);
+            texts, texts.get(key + ".title", title().getValue()), texts.get(key + ".text"), action);
     question.initOwner(node.getScene().getWindow());
     question
         .showAndWait()
@@ -200,16 +198,6 @@ public final class SearchesPage implements Page {
     if (updates++ % UPDATES_PER_REFRESH == 0) {
       viewModel.refresh();
     }
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.SEARCHES;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

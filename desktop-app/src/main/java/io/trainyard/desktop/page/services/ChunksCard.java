@@ -59,13 +59,11 @@ final class ChunksCard {
       return;
     }
     RunningTask started =
-        context
-            .tasks()
-            .start(
-                BackgroundTask.unlisted(
-                        name, progress -> context.connection().client().datasets().chunks(name))
-                    .onSuccess(this::show)
-                    .onFailure(this::showFailure));
+        context.start(
+            BackgroundTask.unlisted(
+                    name, progress -> context.connection().client().datasets().chunks(name))
+                .onSuccess(this::show)
+                .onFailure(this::showFailure));
     loading = started;
     started.onEnd(() -> loading = started.equals(loading) ? null : loading);
   }

@@ -11,9 +11,9 @@ import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.log.LogCard;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -25,9 +25,7 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
@@ -41,14 +39,13 @@ import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Shows the cluster as a diagram, its problems, Kafka topics and logs, and controls it. */
-public final class ServicesPage implements Page {
+public final class ServicesPage extends TitledPage {
   private static final Duration POLL_INTERVAL = Duration.seconds(3);
   private static final int POLLS_PER_MONITORING_CHECK = 5;
 
   private final PageContext context;
   private final Translations texts;
   private final LocalClusterControl localCluster;
-  private final ReadOnlyStringWrapper title;
   private final ClusterDiagram diagram = new ClusterDiagram();
   private final VBox body = new VBox(16);
   private final VBox faults = new VBox(8);
@@ -77,10 +74,10 @@ public final class ServicesPage implements Page {
    */
   public ServicesPage(
       PageContext context, LocalClusterControl localCluster, Consumer<String> browser) {
+    super(PageName.SERVICES, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.localCluster = localCluster;
-    this.title = new ReadOnlyStringWrapper(texts.get("services.title"));
     diagramCard = new TitledCard(texts.get("services.picture"), diagram);
     diagram.setMinHeight(ClusterDiagram.USE_PREF_SIZE);
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -247,41 +244,27 @@ public final class ServicesPage implements Page {
       return;
     }
     ClusterAddress at = cluster.get();
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(
-                    texts.get("services.title"),
-                    progress -> new MonitoringFacts(MonitoringPages.find(at), CacheHitRate.of(at)))
-                .onSuccess(
-                    (MonitoringFacts facts) -> {
-                      links.show(facts.pages());
-                      cacheHits = facts.hits();
-                    })
-                .onFailure(failure -> links.show(List.of())));
+    context.start(
+        BackgroundTask.unlisted(
+                texts.get("services.title"),
+                progress -> new MonitoringFacts(MonitoringPages.find(at), CacheHitRate.of(at)))
+            .onSuccess(
+                (MonitoringFacts facts) -> {
+                  links.show(facts.pages());
+                  cacheHits = facts.hits();
+                })
+            .onFailure(failure -> links.show(List.of())));
   }
 
   private void loadLocalStatus() {
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(texts.get("services.title"), progress -> localCluster.status())
-                .onSuccess(
-                    (Optional<LocalClusterStatus> now) -> {
-                      status = now.orElse(null);
-                      refresh();
-                    })
-                .onFailure(failure -> status = null));
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.SERVICES;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
+    context.start(
+        BackgroundTask.unlisted(texts.get("services.title"), progress -> localCluster.status())
+            .onSuccess(
+                (Optional<LocalClusterStatus> now) -> {
+                  status = now.orElse(null);
+                  refresh();
+                })
+            .onFailure(failure -> status = null));
   }
 
   @Override

@@ -147,7 +147,6 @@ final class ClustersCard {
     }
     showAnswer(texts.get("settings.asking", cluster.address()), false);
     context
-        .tasks()
         .start(
             BackgroundTask.of(texts.get("settings.add"), progress -> fetchVersion(cluster))
                 .onSuccess(version -> added(cluster, version))

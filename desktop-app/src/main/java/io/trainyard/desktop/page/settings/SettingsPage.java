@@ -1,19 +1,18 @@
 package io.trainyard.desktop.page.settings;
 
+import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.home.DesktopSettings;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.util.Locale;
-import javafx.beans.property.ReadOnlyStringWrapper;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ScrollPane;
@@ -22,15 +21,13 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 
 /** Settings for clusters, theme, language and charts. Changes apply immediately. */
-public final class SettingsPage implements Page {
+public final class SettingsPage extends TitledPage {
   private static final double WIDTH = 760;
 
   private final PageContext context;
   private final Translations texts;
-  private final ReadOnlyStringWrapper title;
   private final ScrollPane node;
 
   /**
@@ -39,9 +36,9 @@ public final class SettingsPage implements Page {
    * @param home the data folder of Trainyard
    */
   public SettingsPage(PageContext context, TrainyardHome home) {
+    super(PageName.SETTINGS, context.texts());
     this.context = context;
     this.texts = context.texts();
-    this.title = new ReadOnlyStringWrapper(texts.get("settings.title"));
     TitledCard look =
         new TitledCard(
             texts.get("settings.look"),
@@ -94,18 +91,7 @@ public final class SettingsPage implements Page {
     choice.setValue(texts.language());
     choice.setId("language");
     choice.setAccessibleText(texts.get("settings.language"));
-    choice.setConverter(
-        new StringConverter<>() {
-          @Override
-          public String toString(Language language) {
-            return language == null ? "" : language.ownName();
-          }
-
-          @Override
-          public Language fromString(String name) {
-            throw new UnsupportedOperationException("The language is selected from a list.");
-          }
-        });
+    choice.setConverter(new ChoiceNames<>(Language::ownName));
     choice.setOnAction(
         event ->
             context.preferences().change(settings -> settings.withLanguage(choice.getValue())));
@@ -128,16 +114,6 @@ public final class SettingsPage implements Page {
               context.preferences().change(settings -> settings.withChartsPerSecond(times));
             });
     return LabelFactory.line(12, slider, value);
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.SETTINGS;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override

@@ -95,13 +95,11 @@ final class DatasetChoice {
   /** Loads the datasets, and then the defaults for the chosen one. */
   void load() {
     if (isConnected()) {
-      context
-          .tasks()
-          .start(
-              BackgroundTask.unlisted(
-                      texts.get("training.dataset"), progress -> client().list().datasets())
-                  .onSuccess(this::show)
-                  .onFailure(failure -> facts.setText(texts.get("training.datasetsUnknown"))));
+      context.start(
+          BackgroundTask.unlisted(
+                  texts.get("training.dataset"), progress -> client().list().datasets())
+              .onSuccess(this::show)
+              .onFailure(failure -> facts.setText(texts.get("training.datasetsUnknown"))));
     }
   }
 
@@ -139,13 +137,11 @@ final class DatasetChoice {
     awaitsDefaults = true;
     onChange.run();
     String id = dataset.get().id();
-    context
-        .tasks()
-        .start(
-            BackgroundTask.unlisted(id, progress -> client().defaults(id))
-                .onSuccess((DatasetDefaultsView defaults) -> useDefaults(defaults))
-                // The master checks the settings again, so the usual ones are good enough.
-                .onFailure(failure -> useUsualDefaults()));
+    context.start(
+        BackgroundTask.unlisted(id, progress -> client().defaults(id))
+            .onSuccess((DatasetDefaultsView defaults) -> useDefaults(defaults))
+            // The master checks the settings again, so the usual ones are good enough.
+            .onFailure(failure -> useUsualDefaults()));
   }
 
   /** Whether the form may still have the model and the defaults of another dataset. */

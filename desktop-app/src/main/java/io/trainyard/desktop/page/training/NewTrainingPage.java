@@ -1,26 +1,21 @@
 package io.trainyard.desktop.page.training;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
-import io.trainyard.desktop.control.FormField;
-import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.page.datasets.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,44 +23,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Selects model, dataset and hyperparameters for a new training and starts it. */
-public final class NewTrainingPage implements Page {
-  private static final double SIDE_WIDTH = 300;
-
+public final class NewTrainingPage extends TitledPage {
   private final PageContext context;
   private final Translations texts;
-  private final ReadOnlyStringWrapper title;
   private final NewTrainingViewModel form;
   private final TrainingStarter starter;
   private final Map<ModelOption, ModelTypeCard> cards = new LinkedHashMap<>();
   private final DatasetChoice dataset;
-  private final FormField epochs;
-  private final FormField batch;
-  private final FormField rate;
-  private final FormField seed;
-  private final FormField name;
-  private final FormField tags;
+  private final BasicFieldsGrid basics;
   private final AdditionalSettingsSection more;
-  private final VBox steps = new VBox(10);
-  private final Button start;
-  private final Button race;
-  private final Label problem = LabelFactory.wrapped("", "field-hint", "wrong");
+  private final StartColumn startColumn;
   private final ScrollPane node;
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final ChangeListener<ConnectionState> connectionListener =
@@ -74,25 +52,16 @@ public final class NewTrainingPage implements Page {
   private boolean sending;
 
   public NewTrainingPage(PageContext context) {
+    super(PageName.TRAINING, context.texts());
     this.context = context;
     this.texts = context.texts();
-    this.title = new ReadOnlyStringWrapper(texts.get("training.title"));
     this.form = new NewTrainingViewModel(texts);
     this.starter = new TrainingStarter(context);
     this.dataset = new DatasetChoice(context, form, this::refresh);
     HyperparameterTexts names = new HyperparameterTexts(texts);
+    basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
-    epochs = FormField.ofText("epochs", names.label(HyperparameterCatalog.EPOCHS), form.epochs());
-    batch =
-        FormField.ofText("batch", names.label(HyperparameterCatalog.BATCH_SIZE), form.batchSize());
-    rate =
-        FormField.ofText(
-            "rate", names.label(HyperparameterCatalog.LEARNING_RATE), form.learningRate());
-    seed = FormField.ofText("seed", names.label(HyperparameterCatalog.SEED), form.seed());
-    name = FormField.ofText("name", texts.get("training.name"), form.name());
-    tags = FormField.ofText("tags", texts.get("training.tags"), form.tags());
-    start = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("training.start"), this::start);
-    race = Buttons.of("", this::race);
+    startColumn = new StartColumn(texts, this::start, this::race);
     node = build();
     bind();
     refresh();
@@ -105,7 +74,7 @@ public final class NewTrainingPage implements Page {
       cards.put(model, card);
       models.getChildren().add(card);
     }
-    FollowingColumn side = new FollowingColumn(startColumn());
+    FollowingColumn side = new FollowingColumn(startColumn);
     HBox below = new HBox(16, settings(), side);
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(datasetCard(), models, below);
@@ -119,7 +88,8 @@ public final class NewTrainingPage implements Page {
 
   private Node datasetCard() {
     Button add =
-        Buttons.of(texts.get("training.addData"), () -> new DataChooser(context).pickFiles(start));
+        Buttons.of(
+            texts.get("training.addData"), () -> new DataChooser(context).pickFiles(startColumn));
     HBox.setHgrow(dataset.node(), Priority.ALWAYS);
     HBox card = new HBox(12, dataset.node(), add);
     card.getStyleClass().add("card");
@@ -128,43 +98,10 @@ public final class NewTrainingPage implements Page {
   }
 
   private Node settings() {
-    GridPane grid = new GridPane();
-    grid.setHgap(16);
-    grid.setVgap(14);
-    for (int i = 0; i < 4; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(25);
-      grid.getColumnConstraints().add(column);
-    }
-    grid.addRow(0, epochs, batch, rate, seed);
-    grid.add(name, 0, 1, 2, 1);
-    grid.add(tags, 2, 1, 2, 1);
     TitledCard titledCard =
-        new TitledCard(texts.get("training.settings"), dataset.reason(), grid, more);
+        new TitledCard(texts.get("training.settings"), dataset.reason(), basics, more);
     HBox.setHgrow(titledCard, Priority.ALWAYS);
     return titledCard;
-  }
-
-  private Region startColumn() {
-    start.setId("start");
-    start.setMaxWidth(Double.MAX_VALUE);
-    start.setDefaultButton(true);
-    race.setMaxWidth(Double.MAX_VALUE);
-    race.setId("race");
-    race.managedProperty().bind(race.visibleProperty());
-    problem.setMaxWidth(Double.MAX_VALUE);
-    problem.setAlignment(Pos.CENTER);
-    problem.setId("start-problem");
-    problem.managedProperty().bind(problem.textProperty().isNotEmpty());
-    // Above the explanation, the buttons are visible in a small window, too.
-    VBox buttons = new VBox(8, start, problem, race);
-    TitledCard explanation = new TitledCard(texts.get("training.will"), steps);
-    VBox.setVgrow(explanation, Priority.ALWAYS);
-    VBox side = new VBox(16, buttons, explanation);
-    side.setMinWidth(SIDE_WIDTH);
-    side.setPrefWidth(SIDE_WIDTH);
-    side.setMaxWidth(SIDE_WIDTH);
-    return side;
   }
 
   private void bind() {
@@ -197,9 +134,9 @@ public final class NewTrainingPage implements Page {
     Optional.ofNullable(cards.get(form.model().get()))
         .ifPresent(card -> card.showTime(forecast.estimatedTime()));
     dataset.showFacts();
-    showHints(forecast);
+    basics.showHints(forecast, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
-    showSteps(forecast);
+    startColumn.showSteps(forecast);
     updateButtons();
   }
 
@@ -210,27 +147,6 @@ public final class NewTrainingPage implements Page {
     card.showTime(form.options().timeOf(model));
     card.showNetwork(form.additional(), dataset.isMnist());
     card.setUnsuitable(form.unsuitableReason(model));
-  }
-
-  private void showHints(TrainingForecast forecast) {
-    hint(
-        epochs,
-        form.epochsError(),
-        forecast
-            .estimatedTime()
-            .map(time -> ExpectedTimeTexts.of(texts, time))
-            .orElse(texts.get("training.hint.epochs")));
-    hint(
-        batch,
-        form.batchError(),
-        form.iterationsPerEpoch()
-            .map(each -> texts.get("training.hint.iterations", each))
-            .orElse(texts.get("training.hint.batch")));
-    hint(rate, form.rateError(), texts.get("training.hint.rate"));
-    hint(seed, form.seedError(), texts.get("training.hint.seed"));
-    hint(name, form.nameError(), texts.get("training.hint.name"));
-    name.setPrompt(suggestedName(form.model().get(), List.of()));
-    hint(tags, form.tagsError(), texts.get("training.hint.tags"));
   }
 
   private String suggestedName(ModelOption model, Collection<TaskRequest> unsent) {
@@ -246,32 +162,13 @@ public final class NewTrainingPage implements Page {
         .orElseGet(() -> RunNames.next(form.dataset().get(), model.type(), names.stream()));
   }
 
-  private void hint(FormField box, Optional<Fault> error, String usual) {
-    if (error.isPresent()) {
-      box.showError(error.get().text(texts));
-    } else {
-      box.showHint(usual);
-    }
-  }
-
-  private void showSteps(TrainingForecast forecast) {
-    List<Node> lines = new ArrayList<>();
-    int number = 1;
-    for (String step : forecast.steps()) {
-      lines.add(LabelFactory.wrapped(number++ + " · " + step, "muted"));
-    }
-    steps.getChildren().setAll(lines);
-  }
-
   private void updateButtons() {
     Optional<Fault> error = form.firstError();
     boolean up = context.connection().state().get() instanceof ConnectionState.Connected;
-    start.setDisable(error.isPresent() || sending || !up || dataset.awaitsDefaults());
-    race.setDisable(start.isDisable());
-    int racers = form.racers().size();
-    race.setText(texts.get("training.race", racers));
-    race.setVisible(racers > 1 && form.parent().isEmpty());
-    problem.setText(
+    startColumn.showButtons(
+        error.isPresent() || sending || !up || dataset.awaitsDefaults(),
+        form.parent().isEmpty() ? form.racers().size() : 0);
+    startColumn.showProblem(
         error.isPresent()
             ? form.choiceError().map(fault -> fault.text(texts)).orElse(texts.get("training.mend"))
             : up ? startError : texts.get("training.notConnected"));
@@ -322,7 +219,7 @@ public final class NewTrainingPage implements Page {
     sending = true;
     startError = "";
     updateButtons();
-    context.tasks().start(task).onEnd(this::sendingEnded);
+    context.start(task).onEnd(this::sendingEnded);
   }
 
   private void sendingEnded() {
@@ -355,16 +252,6 @@ public final class NewTrainingPage implements Page {
     dataset.select(datasetName);
     form.fillFrom(run, datasetName);
     refresh();
-  }
-
-  @Override
-  public PageName name() {
-    return PageName.TRAINING;
-  }
-
-  @Override
-  public ObservableValue<String> title() {
-    return title.getReadOnlyProperty();
   }
 
   @Override
