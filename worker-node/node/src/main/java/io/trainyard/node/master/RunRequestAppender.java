@@ -8,10 +8,8 @@ import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
 import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.RunRegistry;
-import java.util.concurrent.CompletionException;
 
 /** Appends users' requests and returns the result. Blocking; safe for use by any thread. */
 final class RunRequestAppender {
@@ -28,15 +26,8 @@ final class RunRequestAppender {
    *     RUN_NOT_FOUND, or OUTCOME_UNKNOWN if Kafka did not acknowledge it in time
    */
   RunRegistry append(RunEvent event) {
-    Journal.AppliedEvent applied;
-    try {
-      applied = journal.append(event).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof JournalException) {
-        throw RunErrors.outcomeUnknown(event.runId(), e);
-      }
-      throw e;
-    }
+    Journal.AppliedEvent applied =
+        journal.appendAndWait(event, e -> RunErrors.outcomeUnknown(event.runId(), e));
     if (applied.decision() instanceof EventDecision.Rejected rejected) {
       throw refusal(event, rejected);
     }

@@ -22,7 +22,6 @@ import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -39,7 +38,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -202,19 +200,15 @@ public final class SearchService implements Searches {
   }
 
   private Journal.AppliedEvent append(SearchEvent event) {
-    try {
-      return journal.append(event).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof JournalException) {
-        throw new TrainyardException(
-            ErrorCode.OUTCOME_UNKNOWN,
-            "Kafka did not acknowledge in time, so the outcome is unknown: ask again with the same"
-                + " Idempotency-Key, or look for search "
-                + event.searchId()
-                + ".",
-            e);
-      }
-      throw e;
-    }
+    return journal.appendAndWait(
+        event,
+        e ->
+            new TrainyardException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                "Kafka did not acknowledge in time, so the outcome is unknown: ask again with the same"
+                    + " Idempotency-Key, or look for search "
+                    + event.searchId()
+                    + ".",
+                e));
   }
 }

@@ -1,10 +1,13 @@
 package io.trainyard.node.messaging;
 
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunRegistry;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /**
  * The journal, which alone determines the state of all runs: events are appended, and every node
@@ -21,6 +24,20 @@ public interface Journal {
    *     JournalException} if it is unknown after the time limit whether the event was written
    */
   CompletableFuture<AppliedEvent> append(JournalEvent event);
+
+  /**
+   * Appends the event and blocks until this node has applied it.
+   *
+   * @param outcomeUnknown makes what is thrown if it is unknown whether the event was written
+   */
+  default AppliedEvent appendAndWait(
+      JournalEvent event, Function<CompletionException, TrainyardException> outcomeUnknown) {
+    try {
+      return append(event).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof JournalException ? outcomeUnknown.apply(e) : e;
+    }
+  }
 
   /** The current state of all runs on this node. Never blocks. */
   RunRegistry registry();

@@ -12,7 +12,6 @@ import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
 import io.trainyard.node.messaging.Journal;
-import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.store.Checksums;
@@ -28,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -177,18 +175,14 @@ final class RunImporter {
   }
 
   private Journal.AppliedEvent append(Imported event) {
-    try {
-      return journal.append(event).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof JournalException) {
-        throw new TrainyardException(
-            ErrorCode.OUTCOME_UNKNOWN,
-            "Kafka did not acknowledge in time, so it is unknown which runs were imported. Import"
-                + " the same file again.",
-            e);
-      }
-      throw e;
-    }
+    return journal.appendAndWait(
+        event,
+        e ->
+            new TrainyardException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                "Kafka did not acknowledge in time, so it is unknown which runs were imported. Import"
+                    + " the same file again.",
+                e));
   }
 
   private static ImportedRun answer(String status, EndedRun run, String id, RunRegistry registry) {
