@@ -7,75 +7,14 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
-import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.supervise.ServiceStatus.State;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SupervisorTest {
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
-  private static final Topology TOPOLOGY = Topology.standard();
-
-  private final ManualClock clock = new ManualClock();
-  private final Map<String, FakeServiceProcess> children = new HashMap<>();
-  private final Set<String> readyServices = new HashSet<>();
-  private final Set<String> ignoringTerminate = new HashSet<>();
-  private final List<String> events = new ArrayList<>();
-  private boolean startable = true;
-  private double loadPerProcessor = 0.5;
-  private long nextPid = 100;
-
-  @SuppressWarnings("NullAway.Init")
-  private Supervisor supervisor;
-
-  @BeforeEach
-  void setUp() {
-    Map<Service, Integer> ports = new HashMap<>();
-    TOPOLOGY.services().forEach(service -> ports.put(service, 1));
-    supervisor =
-        new Supervisor(
-            TOPOLOGY.services().stream().map(this::supervised).toList(),
-            new ServiceEndpoints(ports, Map.of()),
-            clock,
-            new StartTimeout(() -> loadPerProcessor));
-  }
-
-  @Test
-  void startsNodesOnceTheDataServicesAreReady() {
-    supervisor.start();
-    ticks(3);
-    assertThat(children.keySet()).containsExactlyInAnyOrder("kafka-1", "cassandra-1", "redis");
-    assertThat(state("master-1")).isEqualTo(State.WAITING);
-
-    readyServices.addAll(Set.of("kafka-1", "cassandra-1", "redis"));
-    clock.move(Duration.ofMillis(100));
-    ticks(3);
-
-    assertThat(children.keySet()).contains("master-1", "worker-1", "worker-2");
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.STARTING);
-    readyServices.addAll(Set.of("master-1", "worker-1", "worker-2"));
-    for (int i = 0; i < 3; i++) {
-      clock.move(Duration.ofMillis(100));
-      supervisor.tick();
-    }
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.READY);
-  }
-
+/** How running services are added, restarted and stopped. */
+class SupervisorTest extends SupervisorFixture {
   @Test
   void addsAndRemovesAWorkerWhileTheClusterRuns() {
     ready();
@@ -156,94 +95,6 @@ class SupervisorTest {
   }
 
   @Test
-  void failsTheStartWhenAServiceExitsTwiceBeforeItIsReady() {
-    supervisor.start();
-    child("cassandra-1").die(3);
-    supervisor.tick();
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.STARTING);
-    clock.move(Duration.ofSeconds(1));
-    supervisor.tick();
-    child("cassandra-1").die(3);
-    ticks(2);
-
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.FAILED);
-    assertThat(supervisor.failure())
-        .hasValueSatisfying(
-            f -> assertThat(f.message()).contains("cassandra-1 ended with exit code 3"));
-    assertThat(supervisor.allEnded()).isTrue();
-  }
-
-  @Test
-  void failsTheStartWhenAProgramCannotBeStarted() {
-    startable = false;
-    supervisor.start();
-    clock.move(Duration.ofSeconds(1));
-    ticks(2);
-
-    assertThat(supervisor.failure())
-        .hasValueSatisfying(f -> assertThat(f.why()).contains("no such program"));
-  }
-
-  @Test
-  void failsTheStartWhenAServiceIsNeverReady() {
-    supervisor.start();
-    clock.move(Duration.ofSeconds(149));
-    ticks(1);
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.STARTING);
-
-    clock.move(Duration.ofSeconds(1));
-    ticks(1);
-
-    assertThat(supervisor.failure())
-        .hasValueSatisfying(
-            f -> assertThat(f.why()).isEqualTo("did not answer within 150 seconds"));
-  }
-
-  @Test
-  void givesABusyComputerMoreTimeToStart() {
-    loadPerProcessor = 12;
-    supervisor.start();
-    ticks(1);
-    loadPerProcessor = 0.5;
-    clock.move(Duration.ofSeconds(599));
-    ticks(1);
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.STARTING);
-
-    clock.move(Duration.ofSeconds(1));
-    ticks(1);
-
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.FAILED);
-  }
-
-  @Test
-  void restartsANodeThatHangsWhileItStarts() {
-    readyServices.addAll(Set.of("kafka-1", "cassandra-1", "redis", "master-1", "worker-1"));
-    supervisor.start();
-    ticks(6);
-    FakeServiceProcess hanging = child("worker-2");
-
-    workAndWait(hanging, Duration.ofMillis(100), 25);
-    assertThat(hanging.killed).isFalse();
-    workAndWait(hanging, Duration.ofMillis(4), 20);
-
-    assertThat(hanging.killed).isTrue();
-    assertThat(status("worker-2").why()).isEqualTo("hung for 20 seconds while it started");
-    assertThat(status("worker-2").exitCode()).isNull();
-    readyServices.add("worker-2");
-    clock.move(Duration.ofSeconds(1));
-    ticks(3);
-    assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.READY);
-  }
-
-  private void workAndWait(FakeServiceProcess process, Duration workPerSecond, int seconds) {
-    for (int second = 0; second < seconds; second++) {
-      process.cpuTime = process.cpuTime.plus(workPerSecond);
-      clock.move(Duration.ofSeconds(1));
-      ticks(3);
-    }
-  }
-
-  @Test
   void reportsAnUnresponsiveServiceAndDoesNotRestartIt() {
     ready();
     FakeServiceProcess kafka = child("kafka-1");
@@ -318,94 +169,5 @@ class SupervisorTest {
     supervisor.start();
     ticks(6);
     assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.READY);
-  }
-
-  private void ticks(int count) {
-    for (int i = 0; i < count; i++) {
-      supervisor.tick();
-    }
-  }
-
-  private FakeServiceProcess child(String service) {
-    return Objects.requireNonNull(children.get(service), service);
-  }
-
-  private State state(String service) {
-    return status(service).state();
-  }
-
-  private ServiceStatus status(String service) {
-    return supervisor.status().stream()
-        .filter(status -> status.name().equals(service))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private SupervisedService supervised(Service service) {
-    LaunchSpec launchSpec =
-        new LaunchSpec(
-            service,
-            List.of(),
-            Map.of(),
-            Set.of(),
-            Path.of(""),
-            Path.of("x.log"),
-            SHUTDOWN_TIMEOUT);
-    ReadinessPoller poller =
-        new ReadinessPoller(() -> readyServices.contains(service.name()), Runnable::run, clock);
-    return new SupervisedService(launchSpec, this::start, poller, clock, listener());
-  }
-
-  private FakeServiceProcess start(LaunchSpec launchSpec) throws IOException {
-    if (!startable) {
-      throw new IOException("no such program");
-    }
-    String name = launchSpec.service().name();
-    FakeServiceProcess child = new FakeServiceProcess(nextPid++, !ignoringTerminate.contains(name));
-    children.put(name, child);
-    return child;
-  }
-
-  private ChildProcessListener listener() {
-    return new ChildProcessListener() {
-      @Override
-      public void started(Service service, long pid) {
-        events.add(service.name() + " " + pid + " started");
-      }
-
-      @Override
-      public void ended(Service service, long pid, int exitCode) {
-        events.add(service.name() + " " + pid + " ended " + exitCode);
-      }
-
-      @Override
-      public void removed(Service service, long pid) {
-        events.add("removed " + service.name());
-      }
-    };
-  }
-
-  /** Advances only when the test moves it. */
-  private static final class ManualClock extends Clock {
-    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-
-    void move(Duration by) {
-      now = now.plus(by);
-    }
-
-    @Override
-    public Instant instant() {
-      return now;
-    }
-
-    @Override
-    public ZoneId getZone() {
-      return ZoneOffset.UTC;
-    }
-
-    @Override
-    public Clock withZone(ZoneId zone) {
-      return this;
-    }
   }
 }

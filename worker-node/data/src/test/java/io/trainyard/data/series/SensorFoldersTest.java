@@ -6,96 +6,21 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.data.series.NewRecordings.Found;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** Recordings with a table for each sensor. Each x is a line over time, so it shows a shift. */
-class SensorFoldersTest extends SeriesFixture {
-  private static final int RECORDINGS = 12;
-  private static final List<String> CLASSES = List.of("run", "walk");
-
-  private static String inClass(int r) {
-    return label(r) + "/rec" + (10 + r) + "/";
-  }
-
-  /** As Sensor Logger writes it; x is the time in ms, plus 1000 for each recording. */
-  private static String sensor(int recording, int firstMs, int everyMs, int rows) {
-    return "time,seconds_elapsed,z,y,x\n"
-        + lines(rows, row -> row(recording, firstMs + row * everyMs));
-  }
-
-  private static String row(int recording, int ms) {
-    long nanos = 1_700_000_000_000_000_000L + ms * 1_000_000L;
-    return nanos + "," + ms / 1000.0 + ",0.5,1.5," + value(recording, ms);
-  }
-
-  private static Map<String, String> export(String folder, int recording) {
-    return Map.of(
-        folder + "Accelerometer.csv", sensor(recording, 10, 10, 40),
-        folder + "Gyroscope.csv", sensor(recording, 3, 25, 18),
-        folder + "Annotation.csv", "",
-        folder + "Magnetometer.csv", "time,seconds_elapsed,z,y,x\n",
-        folder + "Metadata.csv", "version,device name,platform\n3,phone,ios\n",
-        folder + "._Gyroscope.csv", "\0\5");
-  }
-
-  private static Map<String, String> all(IntFunction<Map<String, String>> recording) {
-    Map<String, String> files = new TreeMap<>();
-    IntStream.range(0, RECORDINGS).mapToObj(recording).forEach(files::putAll);
-    return files;
-  }
-
-  private static Map<String, String> exports() {
-    return all(r -> export(inClass(r), r));
-  }
-
-  private static double[] channel(ParsedDataset dataset, String name) throws IOException {
-    return channel(dataset, 0, preparation(dataset).channelNames().indexOf(name));
-  }
-
-  private static double[] line(int firstMs, int everyMs, int steps) {
-    return IntStream.range(0, steps).mapToDouble(t -> value(0, firstMs + t * everyMs)).toArray();
-  }
-
-  private static List<String> classes(ParsedDataset dataset) {
-    return dataset.balance().names();
-  }
-
-  private List<Found> predict(SeriesPreparation model, DatasetFile file) throws IOException {
-    List<Found> found = new ArrayList<>();
-    new NewRecordings(model).read(file, CLASSES, folder, found::add);
-    return found;
-  }
-
-  private DatasetFile zipOfZips(IntFunction<String> name, int damaged) throws IOException {
-    Path outer = Files.createTempFile(folder, "in", "");
-    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(outer))) {
-      for (int r = 0; r < RECORDINGS; r++) {
-        out.putNextEntry(new ZipEntry(name.apply(r)));
-        byte[] inner = Files.readAllBytes(zip(export("", r)).path());
-        out.write(inner, 0, r == damaged ? inner.length / 2 : inner.length);
-      }
-    }
-    return new DatasetFile(outer, "data.zip");
-  }
-
+/** Which files are the sensors of one recording, and how they meet in time. */
+class SensorFoldersTest extends SensorFoldersFixture {
   @Test
   void joinsSensorsOfDifferentRatesAndSaysOnceWhatIsLeftOut() throws IOException {
     ParsedDataset dataset = read(zip(exports()));
@@ -219,21 +144,6 @@ class SensorFoldersTest extends SeriesFixture {
   }
 
   @Test
-  void aSensorThatManyLackIsLeftOutAndTheFileOfTheOtherGetsAnAnswer() throws IOException {
-    Map<String, String> files = exports();
-    files.keySet().removeIf(name -> name.matches("run/.*/Gyroscope.csv"));
-
-    ParsedDataset dataset = read(zip(files));
-
-    assertThat(dataset.faultCount()).isZero();
-    assertThat(dataset.warnings()).contains(ImportNote.SENSORS_RARE.sentence("Gyroscope"));
-    for (DatasetFile one : List.of(file("a.csv", sensor(0, 10, 10, 40)), zip(export("", 0)))) {
-      assertThat(predict(preparation(dataset), one).get(0).item().get())
-          .isEqualTo(item(dataset, 0));
-    }
-  }
-
-  @Test
   void sensorsWithDifferentClocksAreNotJoined() throws IOException {
     Map<String, String> files = exports();
     files.put("run/rec12/Gyroscope.csv", sensor(2, 5000, 25, 18));
@@ -259,18 +169,6 @@ class SensorFoldersTest extends SeriesFixture {
   }
 
   @Test
-  void namesOfZipFilesGiveTheClassesAndADamagedOneIsFaulty() throws IOException {
-    ParsedDataset dataset = read(zipOfZips(r -> label(r) + r + "-2026-01-31_09-30-00.zip", 0));
-
-    assertThat(classes(dataset)).isEqualTo(CLASSES);
-    assertThat(dataset.training().items()).isEqualTo(RECORDINGS - 1);
-    assertThat(dataset.firstFaults())
-        .extracting(DatasetFault::file)
-        .containsExactly("run0-2026-01-31_09-30-00.zip");
-    assertThat(dataset.warnings()).contains(ImportNote.CLASSES_FROM_RECORDINGS.sentence());
-  }
-
-  @Test
   void filesWithTheSensorInTheirNamesAreJoinedByTheRest() throws IOException {
     Map<String, String> files =
         all(
@@ -286,94 +184,6 @@ class SensorFoldersTest extends SeriesFixture {
   }
 
   @Test
-  void copiesInSomeFoldersDoNotMakeTheseFoldersTheClasses() throws IOException {
-    Map<String, String> files = all(r -> export(label(r) + "_" + r + "/", r));
-    for (String copy : List.of("run_0/%s(1).csv", "walk_1/%s(1).csv")) {
-      files.put(copy.formatted("Accelerometer"), sensor(files.size(), 10, 10, 40));
-      files.put(copy.formatted("Gyroscope"), sensor(0, 3, 25, 18));
-    }
-
-    ParsedDataset dataset = read(zip(files));
-
-    assertThat(classes(dataset)).isEqualTo(CLASSES);
-    assertThat(dataset.training().items()).isEqualTo(RECORDINGS + 2);
-  }
-
-  @Test
-  void oneLongRecordingForEachClassIsCutIntoWindows() throws IOException {
-    Map<String, String> files = new TreeMap<>();
-    for (int r = 0; r < 2; r++) {
-      files.put(label(r) + "/Accelerometer.csv", sensor(10 * r, 10, 10, 400));
-      files.put(label(r) + "/Gyroscope.csv", sensor(10 * r, 3, 25, 180));
-    }
-
-    ParsedDataset dataset = read(zip(files), "window=20");
-
-    assertThat(classes(dataset)).isEqualTo(CLASSES);
-    assertThat(channel(dataset, "Gyroscope x")).containsExactly(line(10, 10, 20), within(0.01));
-    assertThatThrownBy(() -> read(zip(files))).hasMessageContaining("--window");
-  }
-
-  /** The gyroscope is the slower one, and the last column of acc looks like classes. */
-  private static Map<String, String> labelledGyro(
-      String name, int rows, String column, IntFunction<Object> labelAtMs) {
-    return Map.of(
-        name + "_acc.csv",
-        "time,x,level\n"
-            + lines(rows, t -> 10 * t + "," + value(name.hashCode() % 99, t) + "," + t % 3),
-        name + "_gyro.csv",
-        "time,x,"
-            + column
-            + "\n"
-            + lines(rows / 2, t -> 20 * t + "," + value(1, t) + "," + labelAtMs.apply(20 * t)));
-  }
-
-  @Test
-  void aLabelColumnOfAnySensorCountsMoreThanNames() throws IOException {
-    for (String column : List.of("label", "activity")) {
-      Map<String, String> files =
-          all(r -> labelledGyro((r < 10 ? "train/s" : "test/s") + r, 40, column, ms -> label(r)));
-      files.putAll(labelledGyro("train/a", 40, "remark", ms -> "none"));
-
-      ParsedDataset dataset = read(zip(files));
-
-      assertThat(classes(dataset)).isEqualTo(CLASSES);
-      assertThat(dataset.training().items()).isEqualTo(10);
-      assertThat(preparation(dataset).source().labelColumn()).isEqualTo(column);
-      assertThat(preparation(dataset).channelNames())
-          .containsExactly("acc x", "acc level", "gyro x");
-      assertThat(dataset.warnings()).doesNotContain(ImportNote.CLASSES_FROM_RECORDINGS.sentence());
-      assertThat(
-              predict(preparation(dataset), zip(labelledGyro("run", 40, column, ms -> "walk")))
-                  .get(0)
-                  .cells())
-          .endsWith("walk");
-    }
-  }
-
-  @Test
-  void changingLabelsOfASlowerSensorMeetTheirTimes() throws IOException {
-    DatasetFile data = zip(all(r -> labelledGyro("s" + r, 120, "doing", ms -> label(ms / 800))));
-
-    ParsedDataset dataset = read(data, "label=doing", "window=20", "stride=20");
-
-    assertThat(classes(dataset)).isEqualTo(CLASSES);
-    // Run lasts for 79 steps, and walk for 41.
-    assertThat(dataset.training().items()).isEqualTo((3 + 2) * RECORDINGS);
-    assertThatThrownBy(() -> read(data, "label=dong", "as=series"))
-        .hasMessage("No sensor has a column called dong.");
-  }
-
-  @Test
-  void eachRecordingCanHaveANumberOfItsOwn() throws IOException {
-    ParsedDataset dataset =
-        read(zip(all(r -> labelledGyro("s" + r, 40, "target", ms -> r + 0.25))), "predict=number");
-
-    assertThat(preparation(dataset).numberLabel()).isNotNull();
-    assertThat(dataset.training().items()).isEqualTo(RECORDINGS);
-  }
-
-  @Test
   void aDamagedTableIsAFaultButNotesAreNone() throws IOException {
     Map<String, String> files = exports();
     files.put("run/rec10/notes.txt", "Dear all,\nit rained\nso we ran, slowly, home\nBye\n");
@@ -382,15 +192,6 @@ class SensorFoldersTest extends SeriesFixture {
     assertThat(read(zip(files)).firstFaults())
         .extracting(DatasetFault::file)
         .containsExactly("run/rec12/Gyroscope.csv");
-  }
-
-  private DatasetFile twoInEachFolder(String one, String other) throws IOException {
-    return zip(
-        all(
-            r ->
-                Map.of(
-                    inClass(r) + one, sensor(r, 10, 10, 40),
-                    inClass(r) + other, sensor(r + 20, 10, 10, 40))));
   }
 
   @Test
@@ -417,51 +218,11 @@ class SensorFoldersTest extends SeriesFixture {
   }
 
   @Test
-  void aModelOfSingleFilesStillAnswersEachFile() throws IOException {
-    DatasetFile data = twoInEachFolder("Accelerometer.csv", "Gyroscope.csv");
-
-    SeriesPreparation model = preparation(read(data, "joinFiles=false"));
-
-    assertThat(model.channelNames()).containsExactly("z", "y", "x");
-    assertThat(predict(model, data)).hasSize(2 * RECORDINGS);
-  }
-
-  @Test
   void tablesOfSeveralRecordingsAreNotJoined() throws IOException {
     String table = longTable(RECORDINGS, 20);
 
     ParsedDataset dataset = read(zip(Map.of("acc.csv", table, "gyro.csv", table)), "as=series");
 
     assertThat(preparation(dataset).channelNames()).containsExactly("x", "y");
-  }
-
-  @Test
-  void predictsAnExportAsOneRecordingAndAFolderOfThemAsSeveral() throws IOException {
-    ParsedDataset dataset = read(zip(exports()));
-    SeriesPreparation model = preparation(dataset);
-    Map<String, String> withFasterSensor = new TreeMap<>(export("", 0));
-    withFasterSensor.put("Gravity.csv", sensor(0, 0, 3, 150));
-
-    List<Found> one = predict(model, zip(withFasterSensor));
-    List<Found> folders = predict(model, zip(all(r -> export("new" + r + "/", r))));
-    List<Found> zips = predict(model, zipOfZips(r -> label(r) + "/" + r + ".zip", -1));
-
-    assertThat(one).extracting(Found::name).containsExactly("data.zip");
-    assertThat(folders).hasSize(RECORDINGS).allMatch(found -> found.cells().get(3).isEmpty());
-    assertThat(zips).hasSize(RECORDINGS);
-    assertThat(zips.get(0).cells()).startsWith("run/0.zip").endsWith("run");
-    for (List<Found> found : List.of(one, folders, zips)) {
-      assertThat(found.get(0).item().get()).isEqualTo(item(dataset, 0));
-    }
-  }
-
-  @Test
-  void aSingleFileIsToldWhichSensorsTheModelNeeds() throws IOException {
-    NewRecordings recordings = new NewRecordings(preparation(read(zip(exports()))));
-
-    recordings.read(file("Gyroscope.csv", sensor(0, 3, 25, 18)), CLASSES, folder, found -> {});
-
-    assertThat(recordings.notes())
-        .contains(ImportNote.SENSORS_NEEDED.sentence("Accelerometer and Gyroscope"));
   }
 }

@@ -3,117 +3,28 @@ package io.trainyard.data.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.dataset.DataWarning;
-import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.split.SplitChoice;
-import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
-import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.SplittableRandom;
-import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The splits of tables, and the warnings about what would flatter their scores. */
-class TableSplitsTest {
+/** The splits of tables: by classes, groups and time. */
+class TableSplitsTest extends TableSplitsFixture {
   private static final LocalDate FIRST_DAY = LocalDate.of(2025, 1, 1);
 
-  private final TableFixture tables;
-  private final Random random = new Random(1);
-
   TableSplitsTest(@TempDir Path folder) {
-    this.tables = new TableFixture(folder);
-  }
-
-  private record Result(ParsedDataset table, List<Split> splits, List<DataWarning> warnings) {
-    List<String> codes() {
-      return warnings.stream().map(DataWarning::code).toList();
-    }
-
-    /** Whether all rows with the same key are in one split. */
-    boolean together(IntUnaryOperator key) {
-      Map<Integer, Split> seen = new HashMap<>();
-      return IntStream.range(0, splits.size())
-          .allMatch(
-              row ->
-                  seen.computeIfAbsent(key.applyAsInt(row), k -> splits.get(row))
-                      == splits.get(row));
-    }
-
-    IntStream rows(Split split) {
-      return IntStream.range(0, splits.size()).filter(row -> splits.get(row) == split);
-    }
-  }
-
-  private Result read(String text, String... options) throws IOException {
-    return result(
-        tables.read(
-            text, Stream.concat(Stream.of("label=y"), Stream.of(options)).toArray(String[]::new)));
-  }
-
-  private Result readWithTest(String training, String test) throws IOException {
-    return result(
-        tables.read(
-            tables.file("a.csv", training), Optional.of(tables.file("b.csv", test)), "label=y"));
-  }
-
-  private static Result result(ParsedDataset table) throws IOException {
-    try (table) {
-      Arrangement arrangement = table.arrangement();
-      return new Result(
-          table,
-          LongStream.range(0, table.training().items())
-              .mapToObj(arrangement.splits()::splitOf)
-              .toList(),
-          arrangement.warnings());
-    }
-  }
-
-  private static String table(String head, int rows, IntFunction<String> row) {
-    return head + "\n" + IntStream.range(0, rows).mapToObj(row).collect(Collectors.joining("\n"));
-  }
-
-  /** Three measurements that depend only on the number. */
-  private static String measured(int number) {
-    return new SplittableRandom(number)
-        .ints(3, 1000, 9000)
-        .mapToObj(n -> "" + n / 100.0)
-        .collect(Collectors.joining(","));
-  }
-
-  private static String classOf(int number) {
-    return new SplittableRandom(~number).nextBoolean() ? "ill" : "well";
-  }
-
-  private static String copies() {
-    return table("a,b,c,y", 300, i -> measured(i % 100) + "," + classOf(i % 100));
-  }
-
-  private static String patients(String column, IntFunction<String> id) {
-    return table(
-        column + ",a,b,c,y",
-        360,
-        i -> id.apply(i % 60) + "," + measured(i) + "," + classOf(i % 60));
+    super(folder);
   }
 
   private static String days(IntUnaryOperator day) {
@@ -153,79 +64,6 @@ class TableSplitsTest {
     assertThat(result.rows(Split.TRAINING).map(i -> i / 4).distinct()).hasSize(100);
     assertThat(result.rows(Split.TEST).map(i -> i / 4).distinct()).hasSize(100);
     assertThat(result.rows(Split.VALIDATION).count()).isBetween(20L, 26L);
-  }
-
-  @Test
-  void keepsCopiesTogetherAndBlamesNoColumn() throws IOException {
-    Result result = read(copies());
-
-    assertThat(result.together(i -> i % 100)).isTrue();
-    assertThat(result.codes()).containsExactly("EQUAL_ITEMS");
-    assertThat(result.table().warnings())
-        .singleElement()
-        .asString()
-        .startsWith("200 of 300 items repeat another one, such as table.csv:2 and table.csv:102.");
-  }
-
-  @Test
-  void aRandomSplitSeparatesCopiesAndSaysSo() throws IOException {
-    Result result = read(copies(), "split=random");
-
-    assertThat(result.together(i -> i % 100)).isFalse();
-    assertThat(result.codes()).containsExactly("EQUAL_ITEMS_APART");
-    assertThat(result.warnings().get(0).applyTo(UploadOptions.of(Map.of("split", "random"))))
-        .isEqualTo(UploadOptions.NONE);
-  }
-
-  @Test
-  void aRowThatFillsHalfTheTableIsLearned() throws IOException {
-    Result result =
-        read(table("a,b,c,y", 400, i -> i < 200 ? "0,0,0,ill" : measured(i) + "," + classOf(i)));
-
-    assertThat(result.splits().subList(0, 200)).containsOnly(Split.TRAINING);
-    assertThat(result.rows(Split.TEST).count()).isBetween(50L, 80L);
-    assertThat(result.rows(Split.VALIDATION)).isNotEmpty();
-  }
-
-  @Test
-  void warnsOfEqualRowsInTwoClasses() throws IOException {
-    assertThat(read(table("a,b,c,y", 110, i -> measured(i % 100) + "," + classOf(i))).codes())
-        .containsExactly("EQUAL_ITEMS", "EQUAL_ITEMS_OTHER_CLASS");
-  }
-
-  @Test
-  void warnsOfTestRowsThatAreLearned() throws IOException {
-    Result result =
-        readWithTest(
-            table("a,b,c,y", 100, i -> measured(i) + "," + classOf(i)),
-            table("a,b,c,y", 30, i -> measured(i + 90) + "," + classOf(i + 90)));
-
-    assertThat(result.warnings())
-        .singleElement()
-        .extracting(DataWarning::values)
-        .isEqualTo(List.of(10L, 30, "a.csv:92", "b.csv:2"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3, 6, 20})
-  void rowsThatAreEqualByChanceGetUsualSplitsAndNoWarning(int values) throws IOException {
-    Result result =
-        read(
-            table(
-                "a,b,c,y",
-                720,
-                i ->
-                    random.nextInt(values)
-                        + ","
-                        + random.nextInt(values)
-                        + ","
-                        + random.nextInt(values)
-                        + ","
-                        + classOf(i)));
-
-    assertThat(result.warnings()).isEmpty();
-    assertThat(result.rows(Split.TEST).count()).isBetween(117L, 123L);
-    assertThat(result.rows(Split.VALIDATION).count()).isBetween(47L, 53L);
   }
 
   @ParameterizedTest
@@ -283,19 +121,6 @@ class TableSplitsTest {
     assertThat(result.table().columns()).contains(column);
   }
 
-  @Test
-  void warnsOfIdsInBothGivenTables() throws IOException {
-    Result result =
-        readWithTest(
-            patients("patient_id", id -> "P" + id),
-            table("y,a,b,c,patient_id", 8, i -> "ill," + measured(500 + i) + ",p" + (57 + i)));
-
-    assertThat(result.warnings())
-        .singleElement()
-        .extracting(DataWarning::values)
-        .isEqualTo(List.of(3, 8, "patient_id", "b.csv:2"));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "group=site,too few groups",
@@ -311,44 +136,6 @@ class TableSplitsTest {
             i -> (i < 30 ? "north," : "south,") + measured(i) + "," + classOf(i));
 
     assertThatThrownBy(() -> read(text, option)).hasMessageContaining(message);
-  }
-
-  @Test
-  void findsAColumnThatRestatesTheClassAndItsOptionMendsIt() throws IOException {
-    String text =
-        table(
-            "a,b,c,cured,y",
-            300,
-            i ->
-                measured(i)
-                    + (classOf(i).equals("ill") != (i == 7) ? ",no," : ",yes,")
-                    + classOf(i));
-    String cLeftOut = "columnUses={\"c\":\"LEFT_OUT\"}";
-
-    DataWarning warning = read(text, cLeftOut).warnings().get(0);
-    Result mended = read(text, "columnUses=" + warning.options().get("columnUses"));
-
-    assertThat(warning.sentence())
-        .startsWith("Column cured alone")
-        .endsWith("(--column cured=left-out).");
-    assertThat(mended.table().columns()).containsExactly("a", "b");
-    assertThat(mended.warnings()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0,classes,1", "25,classes,0", "0,number,1", "25,number,0"})
-  void findsANumberThatDeterminesTheLabelButNotOneThatHelps(double noise, String label, int found)
-      throws IOException {
-    IntFunction<String> row =
-        i -> {
-          double score = random.nextDouble(100);
-          double cause = score + noise * random.nextDouble();
-          String y = label.equals("number") ? "" + cause * cause : "grade" + (int) (cause / 30);
-          return measured(i) + "," + score + "," + y;
-        };
-
-    assertThat(read(table("a,b,c,score,y", 200, row), "predict=" + label).codes())
-        .isEqualTo(Collections.nCopies(found, "LABEL_GIVEN_AWAY"));
   }
 
   @Test

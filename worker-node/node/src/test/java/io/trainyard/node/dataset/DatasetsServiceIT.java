@@ -3,139 +3,31 @@ package io.trainyard.node.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.datastax.oss.driver.api.core.CqlSession;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
-import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.store.BlobRecord;
-import io.trainyard.node.store.BlobStore;
-import io.trainyard.node.store.CassandraSession;
 import io.trainyard.node.store.DatasetTable;
-import io.trainyard.node.testing.CassandraTables;
 import io.trainyard.node.testing.IdxFixture;
-import io.trainyard.node.testing.RealServices;
-import io.trainyard.node.testing.RealServicesExtension;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
-@ExtendWith(RealServicesExtension.class)
-@SuppressWarnings("NullAway.Init")
-class DatasetsServiceIT {
+/** How datasets are stored, and what a failure leaves behind. */
+class DatasetsServiceIT extends DatasetsServiceFixture {
   private static final int ITEM = 784 + 2;
   private static final int PER_CHUNK = 5_000_000 / ITEM;
-
-  @TempDir Path folder;
-
-  private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private final List<String> users = new ArrayList<>();
-  private CassandraSession session;
-  private RedisCache redis;
-  private BlobStore blobs;
-  private DatasetCatalog catalog;
-  private DatasetsService datasets;
-
-  @BeforeEach
-  void connect(RealServices services) {
-    session = services.cassandra(meters);
-    CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
-    redis = services.redis(meters);
-    blobs = new BlobStore(session, Clock.systemUTC(), meters);
-    DatasetTable table = new DatasetTable(session);
-    catalog = new DatasetCatalog(table, blobs);
-    datasets = service(table, StagingConfig.DEFAULT_MIN_FREE_BYTES / 1000);
-  }
-
-  private DatasetsService service(DatasetTable table, long minFreeBytes) {
-    return service(table, new StagingConfig(folder.resolve("staging"), minFreeBytes));
-  }
-
-  private DatasetsService service(DatasetTable table, StagingConfig config) {
-    return new DatasetsService(
-        table,
-        blobs,
-        new BlobCache(redis, blobs, meters),
-        new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
-        new SyntheticDigitDataset(new GeneratedItems(700, 1), new GeneratedItems(100, 2)),
-        dataset -> users,
-        config,
-        Clock.systemUTC());
-  }
-
-  @AfterEach
-  void disconnect() {
-    redis.close();
-    session.close();
-  }
-
-  /** Items that a formula generates. */
-  private record GeneratedItems(long items, int seed) implements IndexedItems {
-    @Override
-    public ItemShape itemShape() {
-      return ItemShape.of(28, 28);
-    }
-
-    @Override
-    public int classes() {
-      return 10;
-    }
-
-    @Override
-    public void read(long index, ByteBuffer into) {
-      for (int i = 0; i < 784; i++) {
-        into.put((byte) (index * seed + i));
-      }
-    }
-
-    @Override
-    public int label(long index) {
-      return (int) (index % 10);
-    }
-  }
-
-  private DatasetUpload upload(String name, int items, long seed) throws IOException {
-    return DatasetUpload.idx(
-        name,
-        IdxFixture.images(folder.resolve("images-" + seed), items, seed),
-        IdxFixture.labels(folder.resolve("labels-" + seed), items),
-        null,
-        null);
-  }
-
-  private static DatasetUpload.Content.Idx idx(DatasetUpload upload) {
-    return (DatasetUpload.Content.Idx) upload.content();
-  }
-
-  private long rows(String table) {
-    CqlSession driver = session.driver();
-    String key = table.equals("blob_parts") ? "blob_id, part" : "id";
-    return driver.execute("SELECT %s FROM trainyard.%s".formatted(key, table)).all().size();
-  }
 
   @Test
   void fillsEveryChunkExceptTheLastOfASplit() throws IOException {
@@ -176,102 +68,6 @@ class DatasetsServiceIT {
     long classes =
         Stream.iterate(0, i -> i + 1).limit(50).map(i -> raw.getShort(i * ITEM)).distinct().count();
     assertThat(classes).isGreaterThanOrEqualTo(8);
-  }
-
-  @Test
-  void findsADatasetByIdPrefixOrName() throws IOException {
-    StoreAnswer answer = datasets.add(upload("  by name ", 100, 3));
-
-    DatasetView view = datasets.find("by name");
-    assertThat(view.id()).isEqualTo(answer.id());
-    assertThat(datasets.find(answer.id())).isEqualTo(view);
-    assertThat(datasets.find(answer.id().substring(0, 4))).isEqualTo(view);
-    assertThat(datasets.list().datasets()).containsExactly(view);
-    assertCode(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(answer.id().substring(0, 3)));
-    assertCode(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find("mnist"));
-  }
-
-  private static void assertCode(
-      ErrorCode code, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
-    assertThatThrownBy(call)
-        .isInstanceOfSatisfying(
-            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(code));
-  }
-
-  @Test
-  void concurrentUploadsOfTheSameFilesGiveOneDataset() throws IOException {
-    DatasetUpload one = upload("twice", 20_000, 4);
-
-    CompletableFuture<StoreAnswer> other = CompletableFuture.supplyAsync(() -> datasets.add(one));
-    StoreAnswer mine = datasets.add(one);
-
-    assertThat(Stream.of(mine, other.join()).map(StoreAnswer::status))
-        .containsExactlyInAnyOrder("stored", "present");
-    assertThat(other.join().id()).isEqualTo(mine.id());
-    assertThat(datasets.list().datasets()).hasSize(1);
-    assertThat(meters.counter("trainyard.blobs.written", "outcome", "stored").count())
-        .isEqualTo(mine.chunks() + 1);
-  }
-
-  @Test
-  void recognisesTheSameItemsInOtherFiles() throws IOException {
-    DatasetUpload plain = upload("plain", 2000, 5);
-    Path packed = folder.resolve("images.gz");
-    try (var out = new java.util.zip.GZIPOutputStream(Files.newOutputStream(packed))) {
-      Files.copy(idx(plain).trainImages(), out);
-    }
-    StoreAnswer first = datasets.add(plain);
-
-    StoreAnswer second =
-        datasets.add(DatasetUpload.idx("other", packed, idx(plain).trainLabels(), null, null));
-
-    assertThat(second.status()).isEqualTo("present");
-    assertThat(second.id()).isEqualTo(first.id());
-    assertThat(second.name()).isEqualTo("plain");
-    assertThat(second.otherName()).isEqualTo("other");
-    assertThat(datasets.find("other").id()).isEqualTo(first.id());
-  }
-
-  @Test
-  void aDatasetStaysUntilItsLastNameIsRemoved() throws IOException {
-    String id = datasets.add(upload("one", 100, 17)).id();
-    StoreAnswer again = datasets.add(upload("two", 100, 17));
-    datasets.add(upload("taken", 100, 18));
-
-    assertThat(again.status()).isEqualTo("present");
-    assertThat(again.otherName()).isEqualTo("two");
-    assertThat(datasets.add(upload("two", 100, 17)).otherName()).isEqualTo("two");
-    assertThat(datasets.find("two").otherNames()).containsExactly("two");
-    DatasetUpload taken = upload("taken", 100, 17);
-    assertCode(ErrorCode.NAME_TAKEN, () -> datasets.add(taken));
-    DatasetUpload other = upload("two", 100, 19);
-    assertCode(ErrorCode.NAME_TAKEN, () -> datasets.add(other));
-
-    datasets.remove("one");
-    assertCode(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find("one"));
-    assertThat(datasets.find(id).name()).isEqualTo("two");
-    datasets.remove("two");
-    assertCode(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(id));
-  }
-
-  @Test
-  void rejectsATakenNameAndLeavesNoBlobs() throws IOException {
-    datasets.add(upload("mine", 500, 6));
-    long before = rows("blobs");
-
-    DatasetUpload other = upload("mine", 500, 7);
-    assertCode(ErrorCode.NAME_TAKEN, () -> datasets.add(other));
-
-    assertThat(rows("blobs")).isEqualTo(before);
-    assertThat(datasets.list().datasets()).hasSize(1);
-  }
-
-  @Test
-  void rejectsNamesThatCannotBePrinted() throws IOException {
-    for (String name : List.of("", "  ", "a\nb", "\u001b[31m", "x".repeat(81), "\u202eabc")) {
-      DatasetUpload upload = upload(name, 100, 8);
-      assertCode(ErrorCode.INVALID_REQUEST, () -> datasets.add(upload));
-    }
   }
 
   @Test
@@ -354,32 +150,6 @@ class DatasetsServiceIT {
         .contains("reading its files")
         .anyMatch(text -> text.endsWith("of 19,083 items"));
     assertThat(service[0].storing()).isEmpty();
-  }
-
-  @Test
-  void doesNotRemoveADatasetInUse() throws IOException {
-    String id = datasets.add(upload("used", 100, 11)).id();
-    users.add("run-7");
-
-    assertThatThrownBy(() -> datasets.remove("used"))
-        .isInstanceOfSatisfying(
-            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.IN_USE))
-        .hasMessageContaining("run-7");
-
-    assertThat(datasets.find(id).name()).isEqualTo("used");
-  }
-
-  @Test
-  void removesADatasetWithItsUnsharedChunks() throws IOException {
-    datasets.add(upload("kept", 600, 12));
-    long before = rows("blob_parts");
-    datasets.add(upload("gone", 600, 13));
-
-    datasets.remove("gone");
-
-    assertThat(datasets.list().datasets()).extracting(DatasetView::name).containsExactly("kept");
-    assertThat(rows("blob_parts")).isEqualTo(before);
-    assertThat(datasets.add(upload("gone", 600, 13)).status()).isEqualTo("stored");
   }
 
   @Test

@@ -2,10 +2,8 @@ package io.trainyard.node.simulation;
 
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.ScoreMetric;
@@ -93,10 +91,6 @@ final class SeededTrainingSession implements TrainingSession {
             attemptSpec.runId(), attemptSpec.spec().hyperparameters().learningRate());
   }
 
-  private static long iterations(double epochs) {
-    return Math.round(epochs) * SeededTrainingBackend.ITERATIONS_PER_EPOCH;
-  }
-
   /** Continues from the newest intact checkpoint. */
   void prepare() {
     if (stopped) {
@@ -151,9 +145,9 @@ final class SeededTrainingSession implements TrainingSession {
       end(new SessionOutcome.TemporaryFailure(failure, weights.iteration()));
     } else if (!listener.mayTrain()) {
       suspended = true;
-    } else if (isEpochsEnd() && awaitsStore(this::step)) {
+    } else if (position().isEpochsEnd() && awaitsStore(this::step)) {
       // Waits for the next chunks, or to store the model.
-    } else if (weights.iteration() >= lastIteration()) {
+    } else if (weights.iteration() >= position().lastIteration()) {
       succeed();
     } else {
       learnRound();
@@ -161,23 +155,8 @@ final class SeededTrainingSession implements TrainingSession {
     }
   }
 
-  private boolean isEpochsEnd() {
-    return weights.iteration() % SeededTrainingBackend.ITERATIONS_PER_EPOCH == 0;
-  }
-
-  private long total() {
-    Double steered = weights.epochs();
-    return iterations(steered == null ? attemptSpec.spec().hyperparameters().epochs() : steered);
-  }
-
-  /** If the new number of epochs has passed already, the current epoch is still completed. */
-  private long lastIteration() {
-    long lastBegun = weights.iteration() + SeededTrainingBackend.ITERATIONS_PER_EPOCH - 1;
-    long epochEnd =
-        lastBegun
-            / SeededTrainingBackend.ITERATIONS_PER_EPOCH
-            * SeededTrainingBackend.ITERATIONS_PER_EPOCH;
-    return Math.max(total(), epochEnd);
+  private VirtualPosition position() {
+    return new VirtualPosition(attemptSpec, weights);
   }
 
   private void learnRound() {
@@ -230,24 +209,14 @@ final class SeededTrainingSession implements TrainingSession {
     for (long iteration = before + 1; iteration <= now.iteration(); iteration++) {
       metrics.add(attemptSpec.runId(), attemptSpec.attempt(), iteration);
     }
-    boolean epochEnds = isEpochsEnd();
+    boolean epochEnds = position().isEpochsEnd();
     if (epochEnds) {
-      listener.epochValidated(epochsDone(), ScoreMetric.ACCURACY.of(validationAccuracy()), 1);
+      listener.epochValidated(
+          position().epochsDone(), ScoreMetric.ACCURACY.of(position().validationAccuracy()), 1);
     }
     if (!saving && (epochEnds || before / SAVE_EVERY < now.iteration() / SAVE_EVERY)) {
       save(epochEnds);
     }
-  }
-
-  private int epochsDone() {
-    return (int) (weights.iteration() / SeededTrainingBackend.ITERATIONS_PER_EPOCH);
-  }
-
-  /** Rises with each epoch; a learning rate of 0.001 is the best. */
-  private double validationAccuracy() {
-    double rate = attemptSpec.spec().hyperparameters().learningRate();
-    double distance = Math.abs(StrictMath.log10(rate / 0.001));
-    return epochsDone() / (1.0 + epochsDone()) / (1 + distance);
   }
 
   private void steer() {
@@ -303,22 +272,7 @@ final class SeededTrainingSession implements TrainingSession {
   }
 
   private void succeed() {
-    end(
-        new SessionOutcome.Finished(
-            new RunResult(
-                weights.name(),
-                1,
-                1,
-                epochsDone(),
-                weights.iteration(),
-                0,
-                validationAccuracy(),
-                1,
-                0,
-                List.of(),
-                1,
-                new PhaseTimes(0, 0, 0, 0, 0),
-                weights.workers().isEmpty() ? null : weights.workers())));
+    end(new SessionOutcome.Finished(position().result()));
   }
 
   private void end(SessionOutcome sessionOutcome) {
@@ -384,10 +338,10 @@ final class SeededTrainingSession implements TrainingSession {
         attemptSpec.runId(),
         attemptSpec.attempt(),
         RunProgress.Phase.TRAINING,
-        epochsDone() + 1,
-        (int) (total() / SeededTrainingBackend.ITERATIONS_PER_EPOCH),
+        position().epochsDone() + 1,
+        (int) (position().total() / SeededTrainingBackend.ITERATIONS_PER_EPOCH),
         weights.iteration(),
-        total(),
+        position().total(),
         null,
         null,
         workers);

@@ -1,0 +1,130 @@
+package io.trainyard.node.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.node.cache.BlobCache;
+import io.trainyard.node.cache.RedisCache;
+import io.trainyard.node.service.DatasetUpload;
+import io.trainyard.node.store.BlobStore;
+import io.trainyard.node.store.CassandraSession;
+import io.trainyard.node.store.DatasetTable;
+import io.trainyard.node.testing.CassandraTables;
+import io.trainyard.node.testing.IdxFixture;
+import io.trainyard.node.testing.RealServices;
+import io.trainyard.node.testing.RealServicesExtension;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The service of datasets on real, empty stores. */
+@ExtendWith(RealServicesExtension.class)
+@SuppressWarnings("NullAway.Init")
+abstract class DatasetsServiceFixture {
+  @TempDir Path folder;
+  final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+  final List<String> users = new ArrayList<>();
+  CassandraSession session;
+  private RedisCache redis;
+  BlobStore blobs;
+  DatasetCatalog catalog;
+  DatasetsService datasets;
+
+  @BeforeEach
+  void connect(RealServices services) {
+    session = services.cassandra(meters);
+    CassandraTables.truncate(session, "datasets", "blobs", "blob_parts");
+    redis = services.redis(meters);
+    blobs = new BlobStore(session, Clock.systemUTC(), meters);
+    DatasetTable table = new DatasetTable(session);
+    catalog = new DatasetCatalog(table, blobs);
+    datasets = service(table, StagingConfig.DEFAULT_MIN_FREE_BYTES / 1000);
+  }
+
+  DatasetsService service(DatasetTable table, long minFreeBytes) {
+    return service(table, new StagingConfig(folder.resolve("staging"), minFreeBytes));
+  }
+
+  DatasetsService service(DatasetTable table, StagingConfig config) {
+    return new DatasetsService(
+        table,
+        blobs,
+        new BlobCache(redis, blobs, meters),
+        new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
+        new SyntheticDigitDataset(new GeneratedItems(700, 1), new GeneratedItems(100, 2)),
+        dataset -> users,
+        config,
+        Clock.systemUTC());
+  }
+
+  @AfterEach
+  void disconnect() {
+    redis.close();
+    session.close();
+  }
+
+  /** Items that a formula generates. */
+  record GeneratedItems(long items, int seed) implements IndexedItems {
+    @Override
+    public ItemShape itemShape() {
+      return ItemShape.of(28, 28);
+    }
+
+    @Override
+    public int classes() {
+      return 10;
+    }
+
+    @Override
+    public void read(long index, ByteBuffer into) {
+      for (int i = 0; i < 784; i++) {
+        into.put((byte) (index * seed + i));
+      }
+    }
+
+    @Override
+    public int label(long index) {
+      return (int) (index % 10);
+    }
+  }
+
+  DatasetUpload upload(String name, int items, long seed) throws IOException {
+    return DatasetUpload.idx(
+        name,
+        IdxFixture.images(folder.resolve("images-" + seed), items, seed),
+        IdxFixture.labels(folder.resolve("labels-" + seed), items),
+        null,
+        null);
+  }
+
+  static DatasetUpload.Content.Idx idx(DatasetUpload upload) {
+    return (DatasetUpload.Content.Idx) upload.content();
+  }
+
+  long rows(String table) {
+    CqlSession driver = session.driver();
+    String key = table.equals("blob_parts") ? "blob_id, part" : "id";
+    return driver.execute("SELECT %s FROM trainyard.%s".formatted(key, table)).all().size();
+  }
+
+  static void assertCode(
+      ErrorCode code, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+}
