@@ -30,101 +30,43 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard predict}: asks a model about files. */
-@Command(
-    name = "predict",
-    mixinStandardHelpOptions = true,
-    description = {
-      "Predict the class or number of pictures, texts, recordings or the rows of a table with a model.",
-      "A file is a picture, a table like those for `trainyard dataset add`, or a .json file with"
-          + " one item: the cells of a row ({\"width\": 1.4}) or a list of all values. For a"
-          + " folder, each picture in it gets an answer.",
-      "A table is read with the same settings as the training table. Missing columns are filled"
-          + " like missing values in training.",
-      "For a model of texts, a .txt file is one text, a folder stands for its .txt files, and a .csv"
-          + " file with one column has a text in each line.",
-      "Recordings can have any form that `trainyard dataset add` reads. Each window of a log gets an answer."
-          + " The folder or zip file that a sensor app exports is one recording.",
-      "If you name a run that is still training, its newest checkpoint is used."
-    },
-    footerHeading = "%nExamples:%n",
-    footer = {
-      "  trainyard predict last seven.png",
-      "  trainyard predict last new-rows.csv",
-      "  trainyard predict last --text \"Where is my parcel?\"",
-      "  trainyard predict production new-rows.csv -o answers.csv",
-      "  trainyard predict production photos/ -o answers.csv",
-      "  trainyard predict my-running-run photo.jpg --top 1 --json"
-    })
+@Command(name = "predict", mixinStandardHelpOptions = true)
 public final class PredictCommand extends JsonLinesCommand {
   /** No model has more classes. */
   private static final int MAX_TOP = 1000;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(
-      index = "0",
-      paramLabel = "MODEL",
-      description =
-          "`last` for the newest model, a label, a model id or its first characters, or the id or"
-              + " name of a run, finished or not.")
+  @Parameters(index = "0", paramLabel = "MODEL", descriptionKey = "model")
   private String model;
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "FILE|FOLDER",
-      description = "The files with the items.")
+      descriptionKey = "file-folder")
   private List<Path> files = new ArrayList<>();
 
-  @Option(
-      names = "--text",
-      paramLabel = "TEXT",
-      description =
-          "A text to ask about, for a model with one column of texts. You can repeat this option.")
+  @Option(names = "--text", paramLabel = "TEXT")
   private List<String> texts = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
-      paramLabel = "FILE",
-      description =
-          "Write a CSV file: all columns of the table, or the names of the pictures, with the"
-              + " prediction, its probability, and whether the item is unlike the training data.")
+      paramLabel = "FILE")
   private @Nullable Path output;
 
-  @Option(names = "--force", description = "Replace the output file if it exists.")
+  @Option(names = "--force")
   private boolean force;
 
-  @Option(
-      names = "--strict",
-      description =
-          "Refuse each row with a cell that is missing or cannot be read, instead of filling it.")
+  @Option(names = "--strict")
   private boolean strict;
 
-  @Option(
-      names = "--top",
-      paramLabel = "N",
-      description =
-          "Show the N most likely classes of each picture, or of each table row with --json"
-              + " (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--top", paramLabel = "N")
   private int top = 3;
 
-  @Option(
-      names = "--invert",
-      paramLabel = "MODE",
-      completionCandidates = InvertNames.class,
-      description =
-          "Invert light and dark: ${COMPLETION-CANDIDATES} (default: auto). If the model was"
-              + " trained on drawings, such as the digits of MNIST, auto inverts pictures with a"
-              + " light edge.")
+  @Option(names = "--invert", paramLabel = "MODE", completionCandidates = InvertNames.class)
   private Invert invert = Invert.AUTO;
 
-  @Option(
-      names = "--fit",
-      paramLabel = "MODE",
-      completionCandidates = FitNames.class,
-      description =
-          "The part of the picture to use: ${COMPLETION-CANDIDATES} (default: auto). ink crops it"
-              + " to the drawing; whole uses all of it. auto uses ink for drawings if the model was"
-              + " trained on drawings, such as the digits of MNIST.")
+  @Option(names = "--fit", paramLabel = "MODE", completionCandidates = FitNames.class)
   private Fit fit = Fit.AUTO;
 
   private static final class InvertNames extends EnumNames {
