@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,8 +95,13 @@ public record Estimate(
         : ofAccuracy((double) right / items, (double) largestClass / items, items, (double) items);
   }
 
+  /** Throws an IllegalArgumentException for a metric that this version does not know. */
   public Score score() {
-    return (metric.equals(ScoreMetric.ACCURACY.word()) ? ScoreMetric.ACCURACY : ScoreMetric.ERROR)
+    return Stream.of(ScoreMetric.values())
+        .filter(known -> known.word().equals(metric))
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalArgumentException("an estimate of " + Words.printable(metric)))
         .of(value);
   }
 

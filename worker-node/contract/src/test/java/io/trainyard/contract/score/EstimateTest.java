@@ -1,6 +1,7 @@
 package io.trainyard.contract.score;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
@@ -93,6 +94,13 @@ class EstimateTest {
       held += estimate.low() <= Math.exp(0.5) && Math.exp(0.5) <= estimate.high() ? 1 : 0;
     }
     assertThat(held / 500.0).isBetween(0.9, 0.99);
+  }
+
+  @Test
+  void anUnknownMetricIsNotTakenForAnError() {
+    Estimate estimate = new Estimate("f1", 0.5, 0.4, 0.6, 0.1, 100, null, null);
+
+    assertThatIllegalArgumentException().isThrownBy(estimate::score).withMessageContaining("f1");
   }
 
   private static Estimate accuracy(double value, int items) {

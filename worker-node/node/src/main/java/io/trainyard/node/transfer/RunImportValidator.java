@@ -1,5 +1,8 @@
 package io.trainyard.node.transfer;
 
+import io.trainyard.contract.score.Estimate;
+import java.util.stream.Stream;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -117,6 +120,10 @@ final class RunImportValidator {
       require(
           result.confusion().stream().map(List::size).allMatch(size -> size == classes),
           "has a confusion matrix that is not square");
+      Estimate estimate = result.estimate();
+      require(
+          estimate == null || Stream.of(ScoreMetric.values()).anyMatch(known -> known.word().equals(estimate.metric())),
+          "has an estimate with an unknown metric");
     }
   }
 

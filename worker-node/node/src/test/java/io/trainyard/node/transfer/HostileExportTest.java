@@ -1,5 +1,7 @@
 package io.trainyard.node.transfer;
 
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.run.EndedRun;
 import static io.trainyard.node.transfer.TwoClusters.RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,6 +122,15 @@ class HostileExportTest {
         name, good.replace("\"model\":\"MLP\"", "\"model\":\"CNN\""), "the model of another one");
     assertForged(
         name, good.replaceFirst("\"blobId\":\"", "\"blobId\":\"../"), "an invalid blob id");
+  }
+
+  @Test
+  void rejectsAnEstimateWithAnUnknownMetric() throws IOException {
+    String name = ExportIndex.run(RUN);
+    JsonNode run = Json.read(bytes(name), JsonNode.class);
+    ((ObjectNode) view(run).path("result")).putPOJO("estimate", new Estimate("f1", 0.5, 0.4, 0.6, 0.1, 100, null, null));
+
+    assertForged(name, new String(Json.bytes(run), UTF_8), "an unknown metric");
   }
 
   @Test
