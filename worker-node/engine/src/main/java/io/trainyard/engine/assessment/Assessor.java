@@ -3,6 +3,8 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

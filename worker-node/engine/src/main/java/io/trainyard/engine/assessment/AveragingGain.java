@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.vectors.Vectors;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

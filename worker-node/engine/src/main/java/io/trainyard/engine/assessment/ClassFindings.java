@@ -7,6 +7,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Interval;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

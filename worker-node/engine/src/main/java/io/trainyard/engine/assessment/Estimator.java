@@ -2,6 +2,9 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Mean;
+import io.trainyard.engine.targets.Position;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;

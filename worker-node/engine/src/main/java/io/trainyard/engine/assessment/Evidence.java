@@ -6,6 +6,7 @@ import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -9,6 +9,8 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.math.BigDecimal;

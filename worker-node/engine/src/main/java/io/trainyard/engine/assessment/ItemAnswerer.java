@@ -3,6 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

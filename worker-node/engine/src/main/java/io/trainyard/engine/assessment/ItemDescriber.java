@@ -8,6 +8,8 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Position;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;

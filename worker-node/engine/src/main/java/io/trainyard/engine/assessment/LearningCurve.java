@@ -2,6 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Mean;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

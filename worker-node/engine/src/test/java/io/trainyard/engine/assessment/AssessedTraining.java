@@ -14,6 +14,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;

@@ -17,6 +17,7 @@ import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
+import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;

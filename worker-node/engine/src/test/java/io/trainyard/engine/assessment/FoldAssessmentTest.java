@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.trainyard.engine.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,5 @@
 package io.trainyard.node.transfer;
 
-import io.trainyard.contract.score.Estimate;
-import java.util.stream.Stream;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -16,6 +13,8 @@ import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.model.ModelFile;
@@ -32,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a run of an export is one that could have ended in this cluster. Stores nothing. */
@@ -122,7 +122,9 @@ final class RunImportValidator {
           "has a confusion matrix that is not square");
       Estimate estimate = result.estimate();
       require(
-          estimate == null || Stream.of(ScoreMetric.values()).anyMatch(known -> known.word().equals(estimate.metric())),
+          estimate == null
+              || Stream.of(ScoreMetric.values())
+                  .anyMatch(known -> known.word().equals(estimate.metric())),
           "has an estimate with an unknown metric");
     }
   }

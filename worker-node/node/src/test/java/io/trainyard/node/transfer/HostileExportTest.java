@@ -1,7 +1,5 @@
 package io.trainyard.node.transfer;
 
-import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.run.EndedRun;
 import static io.trainyard.node.transfer.TwoClusters.RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.store.Checksums;
@@ -128,7 +127,8 @@ class HostileExportTest {
   void rejectsAnEstimateWithAnUnknownMetric() throws IOException {
     String name = ExportIndex.run(RUN);
     JsonNode run = Json.read(bytes(name), JsonNode.class);
-    ((ObjectNode) view(run).path("result")).putPOJO("estimate", new Estimate("f1", 0.5, 0.4, 0.6, 0.1, 100, null, null));
+    ((ObjectNode) view(run).path("result"))
+        .putPOJO("estimate", new Estimate("f1", 0.5, 0.4, 0.6, 0.1, 100, null, null));
 
     assertForged(name, new String(Json.bytes(run), UTF_8), "an unknown metric");
   }

@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.data.item.Split;
@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /** Where an item is stored. */
-record Position(Split split, long index) {
+public record Position(Split split, long index) {
 
-  static final Comparator<Position> IN_ORDER =
+  public static final Comparator<Position> IN_ORDER =
       Comparator.comparing(Position::split).thenComparingLong(Position::index);
 
-  AssessedItem.Place place() {
+  public AssessedItem.Place place() {
     return new AssessedItem.Place(split.name().toLowerCase(Locale.ROOT), index, null);
   }
 }

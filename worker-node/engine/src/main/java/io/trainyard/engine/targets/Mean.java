@@ -1,13 +1,13 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
 /** The mean of some values, with its standard error. */
-record Mean(double value, double error) {
+public record Mean(double value, double error) {
 
-  static Mean of(DoubleStream stream) {
+  public static Mean of(DoubleStream stream) {
     double[] values = stream.toArray();
     double mean = Arrays.stream(values).average().orElse(0);
     double squares = Arrays.stream(values).map(one -> (one - mean) * (one - mean)).sum();
@@ -15,17 +15,17 @@ record Mean(double value, double error) {
         mean, Math.sqrt(squares / Math.max(1, values.length - 1) / Math.max(1, values.length)));
   }
 
-  static Mean errorOf(List<JudgedAnswer> answers) {
+  public static Mean errorOf(List<JudgedAnswer> answers) {
     return of(answers.stream().mapToDouble(JudgedAnswer::error));
   }
 
   /** Whether chance alone would hardly put the mean so far above 0. */
-  boolean isClearlyPositive() {
+  public boolean isClearlyPositive() {
     return value > 2 * error;
   }
 
   /** For means of different items. */
-  Mean minus(Mean other) {
+  public Mean minus(Mean other) {
     return new Mean(value - other.value, Math.hypot(error, other.error));
   }
 }

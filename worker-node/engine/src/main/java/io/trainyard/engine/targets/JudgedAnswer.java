@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.engine.model.ModelProvenance;
@@ -9,7 +9,7 @@ import java.util.List;
  * An answer beside the label of its item. Classes and numbers differ only in here and in their own
  * figures.
  */
-sealed interface JudgedAnswer {
+public sealed interface JudgedAnswer {
 
   Position position();
 
