@@ -3,6 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Position;
 import java.io.IOException;
@@ -14,7 +15,11 @@ import java.util.stream.Stream;
 /** Assesses a model after its training. Blocking; uses the networks, so it runs on their thread. */
 public final class Assessor {
 
-  private static final int MOST_POINTS = 500;
+  private static final int MOST_WORST = 100;
+
+  /** A tenth of the most held-out answers. */
+  private static final int MOST_DOUBTFUL = 2000;
+
   private static final int FEWEST_LEARNED = 100;
   private static final int ENOUGH_LEARNED = 500;
   private static final int MOST_LEARNED = 20_000;
@@ -25,15 +30,13 @@ public final class Assessor {
   public static Optional<Assessment> assess(FinishedTraining training, ValidationCurve curve)
       throws IOException {
     ItemAnswerer networks = new ItemAnswerer(training);
+    Judge judge = training.judge();
     List<JudgedAnswer> heldOut =
         training.heldOut().stream()
             .map(
                 held ->
-                    JudgedAnswer.of(
-                        training.provenance(),
-                        new Position(held.split(), held.index()),
-                        held.label(),
-                        held.answer()))
+                    judge.judge(
+                        new Position(held.split(), held.index()), held.label(), held.answer()))
             .toList();
     Optional<Evidence> evidence =
         Evidence.of(training, heldOut, AveragingGain.of(training, networks));
@@ -53,24 +56,20 @@ public final class Assessor {
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
     List<JudgedAnswer> learned =
         learned(training, networks, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
-    List<JudgedAnswer> worst = Mistakes.worst(heldOut);
-    // Without folds, the only sign of a wrong training label is that the network has not taken it
-    // on.
+    Judge judge = training.judge();
+    List<JudgedAnswer> worst = judge.worst(heldOut).limit(MOST_WORST).toList();
+    // Without folds, the only sign of a wrong training label is that it was not learned.
+    List<JudgedAnswer> judged =
+        trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
     List<JudgedAnswer> doubtful =
-        ClassCentres.reorder(
-            training,
-            Mistakes.doubtful(
-                trainingHeldOut
-                    ? heldOut
-                    : Stream.concat(heldOut.stream(), learned.stream()).toList()));
+        ClassCentres.reorder(training, judge.doubtful(judged).limit(MOST_DOUBTFUL).toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
-    List<String> names = training.provenance().labels();
     return new Assessment(
         evidence.estimate(),
         new Findings(training, evidence, learned, curve).list(),
-        evidence.classFigures(names),
-        Thresholds.curve(evidence.classes(), names),
-        evidence.points(MOST_POINTS),
+        judge.classFigures(evidence.answers()),
+        judge.curve(evidence.answers()),
+        judge.points(evidence.answers()),
         ColumnPermutation.of(training, networks),
         describer.describe(worst),
         describer.describe(doubtful),

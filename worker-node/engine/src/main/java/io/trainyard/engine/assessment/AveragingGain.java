@@ -1,11 +1,9 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.vectors.Vectors;
+import io.trainyard.engine.targets.Judge;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
  * How much better the mean of the folds' networks is than one of them, measured on test items,
@@ -22,7 +20,7 @@ final class AveragingGain {
   private final FinishedTraining training;
   private final ItemAnswerer answers;
   private double gained;
-  private double errorOfMembers;
+  private double whole;
   private int items;
 
   private AveragingGain(FinishedTraining training, ItemAnswerer answers) {
@@ -39,10 +37,8 @@ final class AveragingGain {
     long affordable = training.passes() / 8 / training.model().networks().size();
     new ItemScan(training)
         .first(Split.TEST, Math.max(FEWEST_ITEMS, Math.min(MOST_ITEMS, affordable)), gain::add);
-    double whole =
-        training.job().layout().target().metric().isShare() ? gain.items : gain.errorOfMembers;
-    return whole > 0
-        ? Math.max(0, Math.min(MOST_GAIN_OF_ITEM * gain.items, gain.gained / whole))
+    return gain.whole > 0
+        ? Math.max(0, Math.min(MOST_GAIN_OF_ITEM * gain.items, gain.gained / gain.whole))
         : 0;
   }
 
@@ -58,22 +54,9 @@ final class AveragingGain {
   }
 
   private void add(ItemScan.Item item, List<float[]> members) {
-    float[] mean = Vectors.mean(members);
+    Judge.Gain gain = training.judge().gainOfMean(item.position(), item.label(), members);
+    gained += gain.gained();
+    whole += gain.whole();
     items++;
-    JudgedAnswer ofMean = answers.judge(item, mean);
-    if (ofMean instanceof JudgedAnswer.OfClass best) {
-      // Counting right answers would be mostly noise; calibrated probabilities give their
-      // expectation.
-      float[] chances = training.provenance().calibrated(mean);
-      gained += best.ofPredicted() - average(members, outputs -> chances[Vectors.argMax(outputs)]);
-    } else {
-      double error = average(members, outputs -> answers.judge(item, outputs).error());
-      errorOfMembers += error;
-      gained += error - ofMean.error();
-    }
-  }
-
-  private static double average(List<float[]> members, ToDoubleFunction<float[]> value) {
-    return members.stream().mapToDouble(value).average().orElseThrow();
   }
 }

@@ -33,7 +33,7 @@ final class ClassCentres {
   static List<JudgedAnswer> reorder(FinishedTraining training, List<JudgedAnswer> doubtful)
       throws IOException {
     ItemScan scan = new ItemScan(training);
-    int classes = training.job().layout().target().outputs();
+    int classes = training.job().layout().target().classes();
     long work = (long) doubtful.size() * classes * scan.itemSize();
     if (!training.provenance().kind().hasClassCentres(training.job().layout().itemShape())
         || classes < 2

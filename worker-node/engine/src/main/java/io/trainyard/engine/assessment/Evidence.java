@@ -1,15 +1,10 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.run.ClassAccuracy;
-import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The estimate of a model, with the answers on which it rests. */
 record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
@@ -20,8 +15,7 @@ record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
   static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
-    NumberLabel number = NumberLabel.of(training.provenance().preparation());
-    Estimator estimator = new Estimator(training::groupOf, number == null ? 0 : number.median());
+    Estimator estimator = new Estimator(training::groupOf, training.judge());
     List<JudgedAnswer> test =
         all.stream().filter(answer -> answer.position().split() == Split.TEST).toList();
     List<JudgedAnswer> pooled =
@@ -42,45 +36,8 @@ record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
         .or(() -> Optional.of(new Evidence(estimator.ofFolds(all, gain), all)));
   }
 
-  List<JudgedAnswer.OfClass> classes() {
-    return JudgedAnswer.only(JudgedAnswer.OfClass.class, answers);
-  }
-
-  List<JudgedAnswer.OfNumber> numbers() {
-    return JudgedAnswer.only(JudgedAnswer.OfNumber.class, answers);
-  }
-
   /** The share of wrong answers, or the mean distance, of always guessing. */
   double errorOfGuessing() {
     return estimate.score().metric().isShare() ? 1 - estimate.baseline() : estimate.baseline();
-  }
-
-  /** Precision and recall of each class; empty for numbers. */
-  List<ClassFigures> classFigures(List<String> names) {
-    List<JudgedAnswer.OfClass> classes = classes();
-    long[] items = new long[names.size()];
-    long[] correct = new long[names.size()];
-    long[] predicted = new long[names.size()];
-    for (JudgedAnswer.OfClass answer : classes) {
-      items[answer.actual()]++;
-      predicted[answer.predicted()]++;
-      correct[answer.actual()] += answer.error() == 0 ? 1 : 0;
-    }
-    return IntStream.range(0, classes.isEmpty() ? 0 : names.size())
-        .mapToObj(
-            i ->
-                ClassFigures.of(
-                    new ClassAccuracy(names.get(i), items[i], correct[i], predicted[i])))
-        .toList();
-  }
-
-  /** Evenly drawn; empty for classes. */
-  List<NumberErrors.Point> points(int most) {
-    List<JudgedAnswer.OfNumber> numbers = numbers();
-    int count = Math.min(most, numbers.size());
-    return IntStream.range(0, count)
-        .mapToObj(i -> numbers.get((int) ((long) i * numbers.size() / count)))
-        .map(answer -> new NumberErrors.Point(answer.actual(), answer.predicted()))
-        .toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -9,12 +8,11 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +35,7 @@ final class Findings {
   private final FinishedTraining training;
   private final Evidence evidence;
   private final ValidationCurve curve;
-  private final ClassFindings classes;
+  private final Judge judge;
   private final Mean heldOutError;
   private final Mean learnedError;
 
@@ -50,9 +48,7 @@ final class Findings {
     this.training = training;
     this.evidence = evidence;
     this.curve = curve;
-    this.classes =
-        new ClassFindings(
-            evidence.classFigures(training.provenance().labels()), evidence.classes());
+    this.judge = training.judge();
     this.heldOutError = Mean.errorOf(evidence.answers());
     this.learnedError = Mean.errorOf(learned);
   }
@@ -69,11 +65,11 @@ final class Findings {
     pretrained().ifPresent(found::add);
     tooFewEpochs().ifPresent(found::add);
     if (setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
-      classes.rareClassMissed(evidence.estimate().value()).ifPresent(found::add);
+      judge.rareLabelMissed(evidence.answers(), evidence.estimate()).ifPresent(found::add);
     }
     overfitting().ifPresent(found::add);
     if (!guesses) {
-      classes.classesConfused().ifPresent(found::add);
+      judge.labelsConfused(evidence.answers()).ifPresent(found::add);
     }
     if (!guesses && found.size() < Finding.MAX_PER_RUN) {
       moreData().ifPresent(found::add);
@@ -83,14 +79,7 @@ final class Findings {
 
   /** With a rare class, a useful model can be about as accurate as guessing. */
   private boolean onlyGuesses() {
-    NumberLabel number = NumberLabel.of(training.provenance().preparation());
-    return !evidence.estimate().beatsBaseline()
-        && !(number == null
-            ? classes.followsTheLabels()
-            : Mean.of(
-                    evidence.numbers().stream()
-                        .mapToDouble(one -> Math.abs(one.actual() - number.median()) - one.error()))
-                .isClearlyPositive());
+    return !evidence.estimate().beatsBaseline() && !judge.followsTheLabels(evidence.answers());
   }
 
   private Optional<Finding> rateTooHigh() {
@@ -170,19 +159,10 @@ final class Findings {
    */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
-    boolean share = evidence.estimate().score().metric().isShare();
-    if (hasHardlyBegun()
-        || gap() < (pastBest ? 0.2 : 0.5)
-        || (share && heldOutError.minus(learnedError).value() < 0.1)) {
-      return Optional.empty();
-    }
-    Remedy remedy = againstMemorising(pastBest);
-    return Optional.of(
-        share
-            ? FindingCode.OVERFITTING.with(
-                remedy, percent(1 - learnedError.value()), percent(1 - heldOutError.value()))
-            : FindingCode.OVERFITTING_NUMBERS.with(
-                remedy, twoDigits(learnedError.value()), twoDigits(heldOutError.value())));
+    return hasHardlyBegun() || gap() < (pastBest ? 0.2 : 0.5)
+        ? Optional.empty()
+        : judge.overfitting(
+            againstMemorising(pastBest), learnedError.value(), heldOutError.value());
   }
 
   private Remedy againstMemorising(boolean pastBest) {
@@ -232,9 +212,5 @@ final class Findings {
 
   private static int percent(double share) {
     return (int) Math.round(100 * share);
-  }
-
-  private static double twoDigits(double value) {
-    return new BigDecimal(value, new MathContext(2)).doubleValue();
   }
 }

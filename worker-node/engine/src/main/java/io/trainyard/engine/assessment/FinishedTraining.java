@@ -4,6 +4,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
@@ -26,6 +27,10 @@ public record FinishedTraining(
 
   ModelProvenance provenance() {
     return model.provenance();
+  }
+
+  Judge judge() {
+    return job.layout().target().judge(provenance().labels(), provenance()::calibrated);
   }
 
   boolean hasFolds() {

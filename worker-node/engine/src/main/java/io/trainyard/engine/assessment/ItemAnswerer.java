@@ -3,6 +3,7 @@ package io.trainyard.engine.assessment;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,12 +41,9 @@ final class ItemAnswerer {
 
   List<JudgedAnswer> judged(List<Network> networks, List<ItemScan.Item> items) {
     List<float[]> outputs = outputs(networks, items);
+    Judge judge = training.judge();
     return IntStream.range(0, items.size())
-        .mapToObj(i -> judge(items.get(i), outputs.get(i)))
+        .mapToObj(i -> judge.judge(items.get(i).position(), items.get(i).label(), outputs.get(i)))
         .toList();
-  }
-
-  JudgedAnswer judge(ItemScan.Item item, float[] outputs) {
-    return JudgedAnswer.of(training.provenance(), item.position(), item.label(), outputs);
   }
 }

@@ -1,12 +1,11 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.Mean;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How much a model gains from the second half of the data. Training the network again would take
@@ -32,11 +31,11 @@ final class LearningCurve {
         Split.TRAINING,
         Math.min(affordable, Math.min(MOST_ITEMS, scan.mostKeptItems())),
         items::addAll);
-    NumberLabel number = NumberLabel.of(training.provenance().preparation());
+    Judge judge = training.judge();
     List<double[]> errors =
         Neighbours.of(training, items, NEIGHBOURS).stream()
             .filter(found -> found.nearest().size() == NEIGHBOURS)
-            .map(found -> errors(found, number))
+            .map(found -> errors(found, judge))
             .toList();
     Mean saved = Mean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
     return errors.size() >= FEWEST_ITEMS && saved.isClearlyPositive()
@@ -45,12 +44,10 @@ final class LearningCurve {
   }
 
   /** The error of answering with the label of each neighbour. */
-  private static double[] errors(Neighbours found, @Nullable NumberLabel number) {
+  private static double[] errors(Neighbours found, Judge judge) {
     double label = found.item().label();
     return found.nearest().stream()
-        .mapToDouble(
-            other ->
-                number == null ? (other.label() == label ? 0 : 1) : Math.abs(other.label() - label))
+        .mapToDouble(other -> judge.distance(label, other.label()))
         .toArray();
   }
 

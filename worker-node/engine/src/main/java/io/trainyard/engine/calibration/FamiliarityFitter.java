@@ -13,7 +13,6 @@ import io.trainyard.engine.familiarity.PrototypeFitter.Point;
 import io.trainyard.engine.familiarity.Prototypes;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
   }
 
   private List<Point> points(SplitData split, int most, ItemView view) throws IOException {
-    boolean classes = job.layout().target() instanceof Classes;
+    boolean classes = job.layout().target().classes() > 0;
     List<Point> points = new ArrayList<>();
     read(
         split,

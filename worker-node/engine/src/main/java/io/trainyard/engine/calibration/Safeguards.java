@@ -1,14 +1,21 @@
 package io.trainyard.engine.calibration;
 
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.EnsembleAnswers;
 import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Gives a trained model calibrated probabilities or the range of a number, and a test for
@@ -16,10 +23,8 @@ import java.util.Objects;
  */
 public final class Safeguards {
 
-  /** Nine in ten normally distributed errors are within so many times their mean size. */
-  private static final double MARGIN_OF_SPREAD = 2.06;
-
-  private static final double SMALLEST_SHARE = 0.9;
+  private static final int BATCH = 32;
+  private static final int MAX_ITEMS = 256;
 
   private Safeguards() {}
 
@@ -46,37 +51,34 @@ public final class Safeguards {
       throws IOException {
     // With several networks, the answers for test items are already those of their mean.
     List<HeldOutAnswer> single = heldOut.stream().filter(one -> one.split() != Split.TEST).toList();
-    EnsembleAnswers several =
+    Target target = job.layout().target();
+    Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
-            ? EnsembleAnswers.of(model.networks(), job.test(), step)
-            : null;
-    if (job.layout().target() instanceof Numbers numbers) {
-      double margin =
-          several == null
-              ? margin(numbers, heldOut)
-              : marginOfMean(margin(numbers, single), several);
-      return model.provenance().withMargin(margin);
+            ? target.calibrateMean(single, answers(model.networks(), job.test(), step))
+            : target.calibrate(heldOut);
+    return model
+        .provenance()
+        .withTemperature(calibration.temperature())
+        .withMargin(calibration.margin());
+  }
+
+  /** Stored splits are interleaved, so their first items come from all parts. */
+  private static EnsembleAnswers answers(List<Network> networks, SplitData test, Runnable step)
+      throws IOException {
+    List<List<float[]>> items = new ArrayList<>();
+    Batch batch = networks.get(0).newBatch(BATCH);
+    int outputs = networks.get(0).layout().target().outputs();
+    try (ItemStream stream = test.inOrder()) {
+      while (items.size() < MAX_ITEMS && stream.next(batch)) {
+        List<float[]> answers = networks.stream().map(network -> network.predict(batch)).toList();
+        for (int item = 0; item < batch.items(); item++) {
+          int from = item * outputs;
+          items.add(
+              answers.stream().map(all -> Arrays.copyOfRange(all, from, from + outputs)).toList());
+        }
+        step.run();
+      }
     }
-    double temperature =
-        several == null
-            ? TemperatureFitter.fit(heldOut)
-            : TemperatureFitter.forMean(TemperatureFitter.fit(single), several);
-    return model.provenance().withTemperature(temperature);
-  }
-
-  private static double margin(Numbers numbers, List<HeldOutAnswer> heldOut) {
-    return Objects.requireNonNull(numbers.evaluate(heldOut).margin());
-  }
-
-  /**
-   * The squared error of one network is that of the mean plus their squared spread. That is exact
-   * only for averages, so the margin shrinks by a tenth at most.
-   */
-  private static double marginOfMean(double ofOne, EnsembleAnswers answers) {
-    double spread = MARGIN_OF_SPREAD * answers.spread();
-    double squared = ofOne * ofOne - spread * spread;
-    return squared > Math.pow(SMALLEST_SHARE * ofOne, 2)
-        ? Math.sqrt(squared)
-        : SMALLEST_SHARE * ofOne;
+    return new EnsembleAnswers(items);
   }
 }

@@ -5,6 +5,8 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
@@ -108,6 +110,37 @@ public record Classes(int count, float smoothing) implements Target {
   @Override
   public Evaluator newEvaluator() {
     return new ClassEvaluator(this);
+  }
+
+  @Override
+  public int classes() {
+    return count;
+  }
+
+  @Override
+  public int[] strata(double[] labels) {
+    return Arrays.stream(labels).mapToInt(label -> (int) label).toArray();
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return false;
+  }
+
+  @Override
+  public Calibration calibrate(List<HeldOutAnswer> heldOut) {
+    return new Calibration(TemperatureFitter.fit(heldOut), null);
+  }
+
+  @Override
+  public Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble) {
+    return new Calibration(
+        TemperatureFitter.forMean(TemperatureFitter.fit(single), ensemble), null);
+  }
+
+  @Override
+  public Judge judge(List<String> names, UnaryOperator<float[]> calibrated) {
+    return new ClassJudge(names, calibrated);
   }
 
   /** The loss of an item whose actual class has this probability. */

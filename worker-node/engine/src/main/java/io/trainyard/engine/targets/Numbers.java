@@ -5,6 +5,10 @@ import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.split.Groups;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
@@ -14,6 +18,11 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 public record Numbers(NumberLabel label) implements Target {
   /** Holds nine in ten normally distributed targets; for a network that was not validated. */
   public static final double GUESSING_MARGIN = 1.645;
+
+  /** Nine in ten normally distributed errors are within so many times their mean size. */
+  private static final double MARGIN_OF_SPREAD = 2.06;
+
+  private static final double SMALLEST_SHARE = 0.9;
 
   @Override
   public int outputs() {
@@ -70,6 +79,44 @@ public record Numbers(NumberLabel label) implements Target {
   @Override
   public Evaluator newEvaluator() {
     return new NumberEvaluator(this);
+  }
+
+  @Override
+  public int classes() {
+    return 0;
+  }
+
+  @Override
+  public int[] strata(double[] labels) {
+    return Groups.ranks(labels);
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return true;
+  }
+
+  @Override
+  public Calibration calibrate(List<HeldOutAnswer> heldOut) {
+    return new Calibration(null, evaluate(heldOut).margin());
+  }
+
+  /**
+   * The squared error of one network is that of the mean plus their squared spread. That is exact
+   * only for averages, so the margin shrinks by a tenth at most.
+   */
+  @Override
+  public Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble) {
+    double ofOne = Objects.requireNonNull(evaluate(single).margin());
+    double spread = MARGIN_OF_SPREAD * ensemble.spread();
+    double squared = ofOne * ofOne - spread * spread;
+    double least = SMALLEST_SHARE * ofOne;
+    return new Calibration(null, squared > Math.pow(least, 2) ? Math.sqrt(squared) : least);
+  }
+
+  @Override
+  public Judge judge(List<String> names, UnaryOperator<float[]> calibrated) {
+    return new NumberJudge(label);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
@@ -47,6 +48,28 @@ public sealed interface Target permits Classes, Numbers {
   Score score(Batch batch, float[] answers);
 
   Evaluator newEvaluator();
+
+  /** Of how many classes each label is exactly one; 0 if labels are something else. */
+  int classes();
+
+  /** For each label its stratum, of which each fold gets an even part. */
+  int[] strata(double[] labels);
+
+  /** Whether neighbouring strata are alike. */
+  boolean hasOrderedStrata();
+
+  /** Calibrates the network, or the mean of networks, that gave these answers; at least one. */
+  Calibration calibrate(List<HeldOutAnswer> heldOut);
+
+  /** Calibrates the mean of several networks by the answers of single ones. */
+  Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble);
+
+  /**
+   * The judge of a model's answers.
+   *
+   * @param calibrated turns the outputs of the networks into the answer of the model
+   */
+  Judge judge(List<String> names, UnaryOperator<float[]> calibrated);
 
   /** Evaluates answers that were kept with their labels. */
   default EvaluationResult evaluate(List<HeldOutAnswer> answers) {

@@ -5,7 +5,6 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
-import io.trainyard.engine.targets.Classes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,7 +17,7 @@ final class ClassWeights {
   private ClassWeights() {}
 
   static boolean isBalanced(Network network) {
-    return network.layout().target() instanceof Classes
+    return network.layout().target().classes() > 0
         && network
             .hyperparameters()
             .get(HyperparameterCatalog.CLASS_WEIGHTS, network.layout().model())

@@ -10,10 +10,9 @@ import io.trainyard.data.item.PooledItems;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.data.split.Groups;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.Target;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,13 +43,11 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
     PooledItems pool = pool(job);
     int count = job.hyperparameters().folds();
     double[] labels = IntStream.range(0, pool.items()).mapToDouble(pool::labelOf).toArray();
-    boolean numbers = job.layout().target() instanceof Numbers;
+    Target target = job.layout().target();
     FoldAssignment assignment =
         FoldAssignment.of(
-            numbers
-                ? Groups.ranks(labels)
-                : Arrays.stream(labels).mapToInt(label -> (int) label).toArray(),
-            numbers,
+            target.strata(labels),
+            target.hasOrderedStrata(),
             job.groups(),
             count,
             job.hyperparameters().seed());

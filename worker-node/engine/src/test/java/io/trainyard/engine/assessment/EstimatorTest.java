@@ -3,9 +3,13 @@ package io.trainyard.engine.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Classes;
+import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Position;
 import java.util.List;
 import java.util.Random;
@@ -68,7 +72,15 @@ class EstimatorTest {
             new JudgedAnswer.OfNumber(new Position(Split.TEST, 0), 10, 13, 0),
             new JudgedAnswer.OfNumber(new Position(Split.TEST, 1), 30, 26, 0));
 
-    Estimate estimate = new Estimator(position -> (int) position.index(), 50).ofTestItems(answers);
+    NumberLabel label =
+        new NumberLabel(
+            50,
+            new NumberLabel.Levels(0, 100, 50, 20),
+            new NumberLabel.Targets(0, 100, null, 50, 5));
+    Judge judge = new Numbers(label).judge(List.of(), outputs -> outputs);
+
+    Estimate estimate =
+        new Estimator(position -> (int) position.index(), judge).ofTestItems(answers);
 
     assertThat(List.of(estimate.value(), estimate.baseline())).containsExactly(3.5, 30.0);
     assertThat(estimate.rmse()).isEqualTo(Math.sqrt(12.5));
@@ -80,7 +92,8 @@ class EstimatorTest {
   }
 
   private static Estimator inGroupsOf(int size) {
-    return new Estimator(position -> (int) position.index() / size, 0);
+    Judge judge = new Classes(2).judge(List.of("a", "b"), outputs -> outputs);
+    return new Estimator(position -> (int) position.index() / size, judge);
   }
 
   private static List<JudgedAnswer> answers(int count, Predicate<Integer> wrong) {

@@ -1,12 +1,9 @@
-package io.trainyard.engine.calibration;
+package io.trainyard.engine.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Classes;
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Temperature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;

@@ -1,12 +1,10 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Position;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,21 +1,26 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Position;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class MistakesTest {
+class NumberJudgeTest {
   @Test
   void ofALabelThatIsMostlyZeroOnlyAWildValueIsDoubtful() {
     List<JudgedAnswer> answers =
         IntStream.range(0, 100).mapToObj(i -> offBy(i, i == 0 ? 9 : i < 30 ? 0.5 : 0.001)).toList();
 
-    assertThat(Mistakes.doubtful(answers)).containsExactly(answers.get(0));
+    NumberLabel label =
+        new NumberLabel(
+            0,
+            new NumberLabel.Levels(0, 100, 50, 20),
+            new NumberLabel.Targets(0, 100, null, 50, 5));
+
+    assertThat(new NumberJudge(label).doubtful(answers)).containsExactly(answers.get(0));
   }
 
   private static JudgedAnswer offBy(int index, double residual) {

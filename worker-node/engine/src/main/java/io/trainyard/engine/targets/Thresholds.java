@@ -1,7 +1,6 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import io.trainyard.contract.score.ThresholdCurve;
-import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -1,7 +1,5 @@
-package io.trainyard.engine.calibration;
+package io.trainyard.engine.targets;
 
-import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.Temperature;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.targets;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -7,7 +7,6 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Interval;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

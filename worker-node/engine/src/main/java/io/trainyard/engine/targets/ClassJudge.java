@@ -1,0 +1,171 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ThresholdCurve;
+import io.trainyard.engine.targets.JudgedAnswer.OfClass;
+import io.trainyard.engine.vectors.Vectors;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the answers of a classifier.
+ *
+ * @param calibrated turns the outputs of the networks into the probabilities of the model
+ */
+record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) implements Judge {
+  /** A label is doubtful if another class is so many times as probable. */
+  private static final double DOUBTFUL_ODDS = 2;
+
+  private static final Comparator<OfClass> SUREST_FIRST =
+      Comparator.comparingDouble((OfClass answer) -> answer.ofActual() - answer.ofPredicted())
+          .thenComparing(JudgedAnswer::position, Position.IN_ORDER);
+
+  @Override
+  public OfClass judge(Position position, double label, float[] outputs) {
+    float[] probabilities = calibrated.apply(outputs);
+    int best = Vectors.argMax(outputs);
+    int actual = (int) label;
+    return new OfClass(position, actual, best, probabilities[best], probabilities[actual]);
+  }
+
+  @Override
+  public double distance(double label, double other) {
+    return label == other ? 0 : 1;
+  }
+
+  /** The baseline always answers with the majority class. */
+  @Override
+  public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
+    List<ClassFigures> classes = classFigures(answers);
+    double right = classes.stream().mapToLong(ClassFigures::correct).sum();
+    double largestClass = classes.stream().mapToLong(ClassFigures::items).max().orElseThrow();
+    return Estimate.ofAccuracy(
+        right / answers.size(), largestClass / answers.size(), answers.size(), independentItems);
+  }
+
+  @Override
+  public double squaredErrorOfBadItem(double meanError) {
+    return 1;
+  }
+
+  /**
+   * Counting right answers would be mostly noise; calibrated probabilities give their expectation.
+   */
+  @Override
+  public Gain gainOfMean(Position position, double label, List<float[]> members) {
+    float[] mean = Vectors.mean(members);
+    float[] chances = calibrated.apply(mean);
+    double ofMembers =
+        members.stream().mapToDouble(one -> chances[Vectors.argMax(one)]).average().orElseThrow();
+    return new Gain(chances[Vectors.argMax(mean)] - ofMembers, 1);
+  }
+
+  @Override
+  public boolean followsTheLabels(List<JudgedAnswer> answers) {
+    return findings(answers).followsTheLabels();
+  }
+
+  /**
+   * The pairs of actual and predicted class take turns, so that the first show each kind of
+   * mistake.
+   */
+  @Override
+  public Stream<JudgedAnswer> worst(List<JudgedAnswer> answers) {
+    Map<List<Integer>, Integer> seen = new HashMap<>();
+    Map<Integer, List<JudgedAnswer>> turns = new TreeMap<>();
+    for (OfClass wrong : wrong(answers).toList()) {
+      int turn = seen.merge(List.of(wrong.actual(), wrong.predicted()), 1, Integer::sum);
+      turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(wrong);
+    }
+    return turns.values().stream().flatMap(List::stream);
+  }
+
+  @Override
+  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers) {
+    return wrong(answers)
+        .filter(one -> one.ofPredicted() >= DOUBTFUL_ODDS * one.ofActual())
+        .map(JudgedAnswer.class::cast);
+  }
+
+  @Override
+  public AssessedItem describe(JudgedAnswer answer, List<AssessedItem.Place> similar) {
+    OfClass one = (OfClass) answer;
+    return new AssessedItem(
+        one.position().place(),
+        names.get(one.actual()),
+        names.get(one.predicted()),
+        (double) one.ofPredicted(),
+        similar);
+  }
+
+  @Override
+  public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
+    return heldOutError - learnedError < 0.1
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.OVERFITTING.with(
+                remedy, percentRight(learnedError), percentRight(heldOutError)));
+  }
+
+  @Override
+  public Optional<Finding> rareLabelMissed(List<JudgedAnswer> answers, Estimate estimate) {
+    return findings(answers).rareClassMissed(estimate.value());
+  }
+
+  @Override
+  public Optional<Finding> labelsConfused(List<JudgedAnswer> answers) {
+    return findings(answers).classesConfused();
+  }
+
+  @Override
+  public List<ClassFigures> classFigures(List<JudgedAnswer> answers) {
+    long[] items = new long[names.size()];
+    long[] correct = new long[names.size()];
+    long[] predicted = new long[names.size()];
+    for (OfClass answer : own(answers)) {
+      items[answer.actual()]++;
+      predicted[answer.predicted()]++;
+      correct[answer.actual()] += answer.error() == 0 ? 1 : 0;
+    }
+    return IntStream.range(0, names.size())
+        .mapToObj(i -> new ClassAccuracy(names.get(i), items[i], correct[i], predicted[i]))
+        .map(ClassFigures::of)
+        .toList();
+  }
+
+  @Override
+  public @Nullable ThresholdCurve curve(List<JudgedAnswer> answers) {
+    return Thresholds.curve(own(answers), names);
+  }
+
+  private ClassFindings findings(List<JudgedAnswer> answers) {
+    return new ClassFindings(classFigures(answers), own(answers));
+  }
+
+  private static Stream<OfClass> wrong(List<JudgedAnswer> answers) {
+    return own(answers).stream().filter(answer -> answer.error() > 0).sorted(SUREST_FIRST);
+  }
+
+  private static List<OfClass> own(List<JudgedAnswer> answers) {
+    return answers.stream().map(OfClass.class::cast).toList();
+  }
+
+  private static int percentRight(double error) {
+    return (int) Math.round(100 * (1 - error));
+  }
+}

@@ -1,0 +1,152 @@
+package io.trainyard.engine.targets;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.targets.JudgedAnswer.OfNumber;
+import io.trainyard.engine.vectors.Vectors;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Judges the answers of a model that predicts a number. */
+record NumberJudge(NumberLabel number) implements Judge {
+  private static final int DIGITS = 4;
+  private static final int MOST_POINTS = 500;
+
+  /**
+   * A label is doubtful if its residual is so many times the one that a tenth exceed: five
+   * deviations of normal errors. The median would be near 0 for a label that mostly is.
+   */
+  private static final double DOUBTFUL_RESIDUAL = 3;
+
+  @Override
+  public OfNumber judge(Position position, double label, float[] outputs) {
+    NumberLabel.Targets targets = number.targets();
+    double predicted = targets.valueOf(outputs[0]);
+    double residual = Math.abs(targets.answerFor(predicted) - targets.answerFor(label));
+    return new OfNumber(position, label, predicted, residual);
+  }
+
+  @Override
+  public double distance(double label, double other) {
+    return Math.abs(other - label);
+  }
+
+  /**
+   * The mean absolute error, RMSE and R². The baseline always answers with the training's median.
+   */
+  @Override
+  public Estimate estimate(List<JudgedAnswer> answers, double independentItems) {
+    List<OfNumber> all = own(answers);
+    double mean = average(all, OfNumber::actual);
+    double variance = average(all, one -> (one.actual() - mean) * (one.actual() - mean));
+    double squared = average(all, one -> one.error() * one.error());
+    boolean varies = all.stream().anyMatch(one -> one.actual() != all.get(0).actual());
+    NumberErrors errors =
+        new NumberErrors(
+            all.size(),
+            average(all, OfNumber::error),
+            Math.sqrt(squared),
+            varies && variance > 0 ? 1 - squared / variance : null,
+            average(all, this::errorOfGuessing),
+            List.of());
+    return Estimate.ofErrors(errors, independentItems);
+  }
+
+  @Override
+  public double squaredErrorOfBadItem(double meanError) {
+    return meanError == 0 ? 1 : meanError * meanError;
+  }
+
+  @Override
+  public Gain gainOfMean(Position position, double label, List<float[]> members) {
+    double error = average(members, outputs -> judge(position, label, outputs).error());
+    return new Gain(error - judge(position, label, Vectors.mean(members)).error(), error);
+  }
+
+  /** A paired test against the median. */
+  @Override
+  public boolean followsTheLabels(List<JudgedAnswer> answers) {
+    return Mean.of(own(answers).stream().mapToDouble(one -> errorOfGuessing(one) - one.error()))
+        .isClearlyPositive();
+  }
+
+  @Override
+  public Stream<JudgedAnswer> worst(List<JudgedAnswer> answers) {
+    return largestFirst(answers, OfNumber::error).map(JudgedAnswer.class::cast);
+  }
+
+  @Override
+  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers) {
+    List<OfNumber> sorted = largestFirst(answers, OfNumber::residual).toList();
+    return sorted.stream()
+        .filter(
+            one -> one.residual() > DOUBTFUL_RESIDUAL * sorted.get(sorted.size() / 10).residual())
+        .map(JudgedAnswer.class::cast);
+  }
+
+  @Override
+  public AssessedItem describe(JudgedAnswer answer, List<AssessedItem.Place> similar) {
+    OfNumber one = (OfNumber) answer;
+    // Far from 0, as years are, it takes more digits to show the error.
+    double needed = 2 + Math.log10(Math.abs(one.predicted()) / one.error());
+    int digits = needed > DIGITS ? (int) Math.min(15, Math.ceil(needed)) : DIGITS;
+    String predicted = Words.number(one.predicted(), digits);
+    return new AssessedItem(
+        one.position().place(), number.textOf(one.actual()), predicted, null, similar);
+  }
+
+  @Override
+  public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
+    return Optional.of(
+        FindingCode.OVERFITTING_NUMBERS.with(
+            remedy, twoDigits(learnedError), twoDigits(heldOutError)));
+  }
+
+  /** Evenly drawn. */
+  @Override
+  public List<NumberErrors.Point> points(List<JudgedAnswer> answers) {
+    List<OfNumber> all = own(answers);
+    int count = Math.min(MOST_POINTS, all.size());
+    return IntStream.range(0, count)
+        .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))
+        .map(one -> new NumberErrors.Point(one.actual(), one.predicted()))
+        .toList();
+  }
+
+  private double errorOfGuessing(OfNumber answer) {
+    return distance(answer.actual(), number.median());
+  }
+
+  private static Stream<OfNumber> largestFirst(
+      List<JudgedAnswer> answers, ToDoubleFunction<OfNumber> size) {
+    return own(answers).stream()
+        .sorted(
+            Comparator.comparingDouble(size)
+                .reversed()
+                .thenComparing(JudgedAnswer::position, Position.IN_ORDER));
+  }
+
+  private static List<OfNumber> own(List<JudgedAnswer> answers) {
+    return answers.stream().map(OfNumber.class::cast).toList();
+  }
+
+  private static <T> double average(List<T> all, ToDoubleFunction<T> value) {
+    return all.stream().mapToDouble(value).average().orElseThrow();
+  }
+
+  private static double twoDigits(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+}
