@@ -2,7 +2,6 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
@@ -14,17 +13,13 @@ import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.EpochDetection;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.TableLayout;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,21 +31,16 @@ final class RoleDetection {
 
   private static final int ANY_STEPS = 50;
   private static final int SHORT_RUN = 20;
-  private static final double ORDERED = 0.8;
   private static final int NAMED = 8;
 
   private final TableHead head;
   private final Reading reading;
   private final UploadOptions options;
 
-  /** The columns that have no role yet, by their positions. */
-  private final Map<Integer, TableColumn> free = new TreeMap<>();
-
   private RoleDetection(TableHead head, Reading reading) {
     this.head = head;
     this.reading = reading;
     this.options = reading.options();
-    head.columns().forEach(column -> free.put(column.index(), column));
   }
 
   /** Throws INVALID_DATASET if an option does not fit, or if the label is not clear. */
@@ -71,31 +61,56 @@ final class RoleDetection {
     return new RoleDetection(head, reading).roles();
   }
 
+  /** The roles that options name or that columns had in training, and the other columns. */
+  private record Asked(
+      Optional<TableColumn> label,
+      Optional<TableColumn> id,
+      Optional<TableColumn> time,
+      Optional<TableColumn> person,
+      List<TableColumn> channels,
+      FreeColumns rest) {}
+
+  /** Each step names the columns that it chooses from, which shows which role goes first. */
   private ColumnRoles roles() {
-    Optional<TableColumn> askedLabel = askedLabel();
-    Optional<TableColumn> askedId =
-        asked("idColumn", options.series().idColumn(), SeriesSource::idColumn);
-    Optional<TableColumn> askedTime =
-        asked("timeColumn", options.series().timeColumn(), SeriesSource::timeColumn);
-    String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();
-    Optional<TableColumn> askedPerson = asked("group", group, source -> null);
-    leaveOut();
-    List<TableColumn> channels = trainedChannels();
-    Optional<TableColumn> namedLabel = askedLabel.or(this::namedLabel);
-    List<TableColumn> named = takeAll(column -> RoleNames.isId(column.name()));
-    TableColumn person = askedPerson.or(() -> person(named)).orElse(null);
-    List<TableColumn> ids = ids(named, askedPerson, askedId);
-    boolean repeated = ids.stream().anyMatch(head::repeats);
-    List<TableColumn> times = askedTime.map(List::of).orElseGet(() -> times(repeated));
-    takeAll(column -> RoleNames.isTime(column.name()) || RoleNames.isLabel(column.name()));
-    if (askedId.isEmpty() && !times.isEmpty()) {
-      ids = withUnnamedId(ids, times.get(0));
-    }
-    times.stream().findFirst().ifPresent(this::leaveOutOtherClocks);
-    TableColumn label = namedLabel.or(this::unnamedLabel).orElse(null);
-    channels.forEach(column -> free.put(column.index(), column));
-    List<TableColumn> values = takeAll(RoleDetection::hasValues);
-    boolean wide = channels.isEmpty() && isWide(values, label, repeated, !times.isEmpty());
+    Asked asked = asked();
+    Optional<TableColumn> namedLabel = asked.label().or(() -> namedLabel(asked.rest()));
+    FreeColumns unlabelled = asked.rest().without(namedLabel);
+    List<TableColumn> namedIds = unlabelled.all(column -> RoleNames.isId(column.name()));
+    List<TableColumn> knownIds = ids(namedIds, asked.person(), asked.id());
+    boolean repeated = knownIds.stream().anyMatch(head::repeats);
+    FreeColumns withoutIds = unlabelled.without(namedIds);
+    TimeColumns time =
+        asked
+            .time()
+            .map(column -> new TimeColumns(List.of(column), withoutIds))
+            .orElseGet(() -> TimeColumns.find(head, withoutIds, repeated));
+    FreeColumns unnamed =
+        time.rest().except(one -> RoleNames.isTime(one.name()) || RoleNames.isLabel(one.name()));
+    List<TableColumn> ids =
+        asked.id().isEmpty() && !time.times().isEmpty()
+            ? withUnnamedId(knownIds, time.times().get(0), unnamed)
+            : knownIds;
+    FreeColumns measured = unnamed.without(ids).without(time.otherClocks(head));
+    Optional<TableColumn> label = namedLabel.or(() -> unnamedLabel(measured));
+    FreeColumns left = measured.without(label).with(asked.channels());
+    ColumnRoles found =
+        new ColumnRoles(
+            /* wide= */ false,
+            label.orElse(null),
+            asked.person().or(() -> person(namedIds)).orElse(null),
+            ids,
+            time.times(),
+            left.all(RoleDetection::hasValues),
+            left.all(column -> !hasValues(column)).stream().map(TableColumn::name).toList());
+    return withForm(found, asked, repeated);
+  }
+
+  /** Decides whether a row is a recording or a step, and keeps the columns that fit this. */
+  private ColumnRoles withForm(ColumnRoles found, Asked asked, boolean repeatedIds) {
+    List<TableColumn> times = found.times();
+    List<TableColumn> values = found.values();
+    boolean wide =
+        asked.channels().isEmpty() && isWide(values, found.label(), repeatedIds, !times.isEmpty());
     if (!wide
         && !head.header()
         && times.isEmpty()
@@ -106,12 +121,14 @@ final class RoleDetection {
     }
     return new ColumnRoles(
         wide,
-        label,
-        person,
-        ids.stream().filter(id -> wide || askedId.isPresent() || head.repeats(id)).toList(),
+        found.label(),
+        found.person(),
+        found.ids().stream()
+            .filter(id -> wide || asked.id().isPresent() || head.repeats(id))
+            .toList(),
         times,
         values.stream().filter(column -> wide || isChannel(column)).toList(),
-        free.values().stream().map(TableColumn::name).toList());
+        found.words());
   }
 
   /** Times since 1970 are dates, but a stored model may have them as a channel. */
@@ -130,77 +147,99 @@ final class RoleDetection {
         || TableHead.isEmpty(column);
   }
 
+  private Asked asked() {
+    FreeColumns all = new FreeColumns(head.columns());
+    Optional<TableColumn> label = askedLabel(all);
+    Optional<TableColumn> id =
+        asked("idColumn", options.series().idColumn(), SeriesSource::idColumn, all.without(label));
+    FreeColumns others = all.without(label).without(id);
+    Optional<TableColumn> time =
+        asked("timeColumn", options.series().timeColumn(), SeriesSource::timeColumn, others);
+    String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();
+    Optional<TableColumn> person = Optional.ofNullable(group).map(name -> column("group", name));
+    FreeColumns rest = others.without(time).without(person).without(leftOut(all));
+    List<TableColumn> channels = trainedChannels(rest);
+    return new Asked(label, id, time, person, channels, rest.without(channels));
+  }
+
+  private TableColumn column(String option, String name) {
+    return head.columns().get(ColumnDetection.find(head.table().layout(), option, name));
+  }
+
   /** The column that an option names or, for a prediction, that had this role in training. */
   private Optional<TableColumn> asked(
-      String option, @Nullable String name, Function<SeriesSource, @Nullable String> role) {
+      String option,
+      @Nullable String name,
+      Function<SeriesSource, @Nullable String> role,
+      FreeColumns free) {
     if (name != null) {
-      int index = ColumnDetection.find(head.table().layout(), option, name);
-      free.remove(index);
-      return Optional.of(head.columns().get(index));
+      return Optional.of(column(option, name));
     }
     SeriesPreparation model = reading.model();
     String trained = model == null || !head.header() ? null : role.apply(model.source());
     return trained == null
         ? Optional.empty()
-        : take(column -> column.name().equalsIgnoreCase(trained));
+        : free.first(column -> column.name().equalsIgnoreCase(trained));
   }
 
-  private Optional<TableColumn> askedLabel() {
+  private Optional<TableColumn> askedLabel(FreeColumns free) {
     String name =
         options.columnUses().keySet().stream()
             .filter(column -> options.columnUses().get(column) == ColumnUse.CLASS)
             .findFirst()
             .orElse(null);
     return asked(
-        "label", options.label() == null ? name : options.label(), SeriesSource::labelColumn);
+        "label", options.label() == null ? name : options.label(), SeriesSource::labelColumn, free);
   }
 
-  private void leaveOut() {
-    TableLayout layout = head.table().layout();
-    options.columnUses().keySet().stream()
-        .filter(name -> options.columnUses().get(name) == ColumnUse.LEFT_OUT)
-        .forEach(name -> free.remove(ColumnDetection.find(layout, "columnUses", name)));
+  private List<TableColumn> leftOut(FreeColumns all) {
+    Stream<TableColumn> asked =
+        options.columnUses().keySet().stream()
+            .filter(name -> options.columnUses().get(name) == ColumnUse.LEFT_OUT)
+            .map(name -> column("columnUses", name));
     // Pandas and R write the numbers of the rows without a name.
-    takeAll(column -> head.header() && column.index() == 0 && layout.unnamed().get(0));
+    Optional<TableColumn> rowNumbers =
+        all.first(
+            one -> head.header() && one.index() == 0 && head.table().layout().unnamed().get(0));
+    return Stream.concat(asked, rowNumbers.stream()).toList();
   }
 
   /** Keeps the channels of a model from other roles, whatever their names suggest. */
-  private List<TableColumn> trainedChannels() {
+  private List<TableColumn> trainedChannels(FreeColumns free) {
     SeriesPreparation model = reading.model();
     WordIndex trained = WordIndex.of(model == null ? List.of() : model.channelNames());
-    return takeAll(column -> head.header() && trained.find(column.name()) >= 0);
+    return free.all(column -> head.header() && trained.find(column.name()) >= 0);
   }
 
-  private Optional<TableColumn> namedLabel() {
-    return take(column -> RoleNames.isLabel(column.name()))
+  private Optional<TableColumn> namedLabel(FreeColumns free) {
+    return free.first(column -> RoleNames.isLabel(column.name()))
         .or(
             () ->
                 reading.needsLabels()
-                    ? take(column -> RoleNames.mayBeLabel(column.name()))
+                    ? free.first(column -> RoleNames.mayBeLabel(column.name()))
                     : Optional.empty());
   }
 
   /** The only column of words, or a column of classes at an end of the table. */
-  private Optional<TableColumn> unnamedLabel() {
-    if (reading.place().className().isPresent() || free.size() < 2) {
+  private Optional<TableColumn> unnamedLabel(FreeColumns free) {
+    List<TableColumn> left = free.list();
+    if (reading.place().className().isPresent() || left.size() < 2) {
       return Optional.empty();
     }
-    List<TableColumn> left = List.copyOf(free.values());
     List<TableColumn> words =
         left.stream()
             .filter(one -> one.use() != ColumnUse.NUMBER && !TableHead.isEmpty(one))
             .toList();
     if (reading.model() == null && !words.isEmpty()) {
-      return words.size() == 1 ? take(words::contains) : Optional.empty();
+      return words.size() == 1 ? Optional.of(words.get(0)) : Optional.empty();
     }
     List<TableColumn> ends = List.of(left.get(0), left.get(left.size() - 1));
     return ends.stream()
-        .filter(this::hasLabels)
-        .min(Comparator.comparingLong(head::distinct))
-        .flatMap(label -> take(column -> column.index() == label.index()));
+        .filter(column -> hasLabels(column, left.size()))
+        .min(Comparator.comparingLong(head::distinct));
   }
 
-  private boolean hasLabels(TableColumn column) {
+  private boolean hasLabels(TableColumn column, int values) {
     SeriesPreparation model = reading.model();
     if (model == null) {
       boolean whole = head.cells(column).allMatch(cell -> Track.label(cell).matches("-?\\d+"));
@@ -208,7 +247,6 @@ final class RoleDetection {
       return whole && !padding && head.repeats(column) && head.distinct(column) <= 100;
     }
     String trained = Objects.requireNonNullElse(model.source().labelColumn(), "");
-    int values = free.size();
     if (head.header() || values == model.steps() || values == model.channels().size()) {
       return false;
     }
@@ -240,7 +278,8 @@ final class RoleDetection {
   }
 
   /** A column that changes just where the time starts again names the recordings. */
-  private List<TableColumn> withUnnamedId(List<TableColumn> ids, TableColumn time) {
+  private List<TableColumn> withUnnamedId(
+      List<TableColumn> ids, TableColumn time, FreeColumns free) {
     BitSet restarts = head.drops(time);
     BitSet named = new BitSet();
     ids.forEach(id -> named.or(head.changes(id)));
@@ -249,7 +288,7 @@ final class RoleDetection {
         restarts.cardinality() < SeriesOptions.MIN_LENGTH
                 || 2 * restarts.cardinality() > head.rows().size()
             ? Optional.empty()
-            : take(
+            : free.first(
                 column -> {
                   BitSet changes = head.changes(column);
                   changes.andNot(named);
@@ -258,54 +297,6 @@ final class RoleDetection {
                       && head.distinct(column) > restarts.cardinality() / (named.cardinality() + 1);
                 });
     return Stream.concat(ids.stream(), found.stream()).toList();
-  }
-
-  private List<TableColumn> times(boolean withIds) {
-    List<TableColumn> dates = takeAll(column -> column.use() == ColumnUse.DATE);
-    Optional<TableColumn> clock =
-        dates.stream().filter(column -> column.syntax() == NumericColumnFormat.TIME).findFirst();
-    Optional<TableColumn> date =
-        dates.stream()
-            .filter(column -> column.syntax() != NumericColumnFormat.TIME)
-            .max(Comparator.comparingLong(head::distinct));
-    List<TableColumn> found = Stream.concat(date.stream(), clock.stream()).toList();
-    if (found.stream().anyMatch(column -> head.meanRun(column) <= 1)) {
-      return found;
-    }
-    // A day, or a clock that counts seconds, says less than a column that counts the steps.
-    return take(column -> column.use() == ColumnUse.NUMBER && RoleNames.isTime(column.name()))
-        .or(
-            () ->
-                take(
-                    column ->
-                        mayBeTime(column)
-                            && head.meanRun(column) <= 1
-                            && head.isOrdered(column, ORDERED)))
-        .or(() -> take(column -> mayBeTime(column) && head.isOrdered(column, ORDERED)))
-        .or(() -> take(column -> mayBeTime(column) && withIds && isWhole(column)))
-        .map(List::of)
-        .orElse(found);
-  }
-
-  /**
-   * As a channel, a second clock would give away the label, which lasts for a time. The name t is
-   * left to temperatures.
-   */
-  private void leaveOutOtherClocks(TableColumn time) {
-    BitSet restarts = head.drops(time);
-    takeAll(
-        column ->
-            mayBeTime(column)
-                && !column.name().matches("(?i)t(\\W.*)?")
-                && head.drops(column).stream().allMatch(restarts::get));
-  }
-
-  private static boolean mayBeTime(TableColumn column) {
-    return column.use() == ColumnUse.NUMBER && RoleNames.mayBeTime(column.name());
-  }
-
-  private boolean isWhole(TableColumn column) {
-    return head.cells(column).allMatch(cell -> cell.matches("\\d*"));
   }
 
   private boolean isWide(
@@ -329,18 +320,6 @@ final class RoleDetection {
     }
     boolean many = options.series().window() == null && numbered && count >= NUMBERED_STEPS;
     return many || count >= ANY_STEPS || run < (numbered ? SHORT_RUN : SeriesOptions.MIN_LENGTH);
-  }
-
-  private Optional<TableColumn> take(Predicate<TableColumn> wanted) {
-    Optional<TableColumn> found = free.values().stream().filter(wanted).findFirst();
-    found.ifPresent(column -> free.remove(column.index()));
-    return found;
-  }
-
-  private List<TableColumn> takeAll(Predicate<TableColumn> wanted) {
-    List<TableColumn> found = free.values().stream().filter(wanted).toList();
-    found.forEach(column -> free.remove(column.index()));
-    return found;
   }
 
   private static TrainyardException question(TableHead head, ColumnRoles roles) {
