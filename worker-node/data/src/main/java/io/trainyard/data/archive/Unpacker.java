@@ -1,8 +1,6 @@
 package io.trainyard.data.archive;
 
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.table.file.TableLimits;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,8 +12,10 @@ import java.util.zip.ZipException;
 
 /** Unpacks the entries of an archive, and of those in it, up to one limit. Not thread-safe. */
 public final class Unpacker {
+  public static final long MAX_BYTES = 1L << 30;
+
   private final String archive;
-  private long room = TableLimits.MAX_UNPACKED_BYTES;
+  private long room = MAX_BYTES;
 
   public Unpacker(String archive) {
     this.archive = archive;
@@ -29,14 +29,12 @@ public final class Unpacker {
         room -= read;
         if (room < 0) {
           throw DatasetErrors.invalidFile(
-              "%s unpacks to more than the limit of %d MB."
-                  .formatted(archive, TableLimits.MAX_UNPACKED_BYTES >> 20));
+              "%s unpacks to more than the limit of %d MB.".formatted(archive, MAX_BYTES >> 20));
         }
         out.write(buffer, 0, read);
       }
     } catch (ZipException | EOFException e) {
-      throw DatasetErrors.invalidFile(zip.file().name() + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, zip.file().name());
+      throw DatasetErrors.damagedFile(zip.file().name(), e);
     }
   }
 }

@@ -23,6 +23,12 @@ public final class DatasetErrors {
     return new TrainyardException(ErrorCode.INVALID_DATASET, sentence, cause);
   }
 
+  /** The bytes of a file, or of a part of it, cannot be unpacked or decoded. */
+  public static TrainyardException damagedFile(String file, Throwable cause) {
+    return invalidFile(file + " is damaged or cut off.", cause)
+        .withReason(ReasonCode.FILE_DAMAGED, file);
+  }
+
   /** An upload option does not fit the file. */
   public static TrainyardException invalidOption(String field, String sentence) {
     return new TrainyardException(

@@ -118,8 +118,7 @@ public final class TableArchive implements Closeable {
           }
         });
     tables.sort(Comparator.comparing(table -> table.path().whole()));
-    return tables.size() > 1
-        && (apart || !PartPath.areOneTable(tables.stream().map(table -> table.path().whole())));
+    return tables.size() > 1 && (apart || !PartPath.areOneTable(tables.stream().map(Entry::path)));
   }
 
   /** Whether the names of the files show that they are recordings, and no texts or pictures. */

@@ -1,6 +1,5 @@
 package io.trainyard.data.table.file;
 
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ArffFile;
@@ -171,8 +170,7 @@ record ConvertedFile(
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file.path()), 1 << 16)) {
       return unpack(file.name(), in, folder);
     } catch (ZipException | java.io.EOFException e) {
-      throw DatasetErrors.invalidFile(file.name() + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, file.name());
+      throw DatasetErrors.damagedFile(file.name(), e);
     }
   }
 

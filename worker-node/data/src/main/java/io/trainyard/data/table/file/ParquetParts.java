@@ -1,44 +1,47 @@
 package io.trainyard.data.table.file;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.Unpacker;
+import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
 /** The Parquet files of an untrusted zip archive, which are read as one table. */
 public final class ParquetParts {
   /** So many other files, such as a README, may lie in one folder beside the parts. */
   private static final int MAX_OTHER_FILES = 10;
 
-  private record Entry(PartPath path, ZipEntry entry) {}
+  private record Entry(PartPath part, ZipEntry entry) {
+    ArchivePath path() {
+      return part.path();
+    }
+  }
 
   private final String name;
-  private final ZipFile zip;
-  private final List<Entry> entries;
+  private final UntrustedZipFile zip;
+  private final List<Entry> entries = new ArrayList<>();
+  private final Set<Entry> unpacked = new HashSet<>();
+  private final Unpacker unpacker;
 
-  ParquetParts(String name, ZipFile zip) {
-    this.name = name;
+  private ParquetParts(UntrustedZipFile zip) throws IOException {
+    this.name = zip.file().name();
     this.zip = zip;
-    this.entries = zip.stream().map(entry -> new Entry(PartPath.of(nameOf(entry)), entry)).toList();
+    this.unpacker = new Unpacker(name);
+    zip.forEach((path, entry) -> entries.add(new Entry(new PartPath(path), entry)));
   }
 
   /** Whether a file is an archive of Parquet files, and not of pictures, texts or other tables. */
@@ -46,41 +49,35 @@ public final class ParquetParts {
     if (ZipDirectorySize.of(file.path()).orElse(Long.MAX_VALUE) > ZippedTable.MAX_DIRECTORY_BYTES) {
       return false;
     }
-    try (ZipFile zip = new ZipFile(file.path().toFile(), ISO_8859_1)) {
-      return new ParquetParts(file.name(), zip).fillArchive();
-    } catch (ZipException | IllegalArgumentException e) {
-      // The reader of pictures words the fault.
-      return false;
+    try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+      return new ParquetParts(zip).fillArchive();
     }
   }
 
-  /** The zip programs of macOS and Linux write UTF-8 without marking it. */
-  private static String nameOf(ZipEntry entry) {
-    String read = entry.getName();
-    String decoded = new String(read.getBytes(ISO_8859_1), UTF_8);
-    return ISO_8859_1.newEncoder().canEncode(read) && decoded.indexOf('\uFFFD') < 0
-        ? decoded
-        : read;
+  static ConvertedFile convert(DatasetFile file, Path folder) throws IOException {
+    try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+      return new ParquetParts(zip).convert(folder);
+    }
   }
 
-  boolean fillArchive() {
-    List<PartPath> others =
+  private boolean fillArchive() {
+    List<ArchivePath> others =
         entries.stream()
+            .filter(entry -> !entry.part().isIgnored() && !entry.part().isPart())
             .map(Entry::path)
-            .filter(path -> !path.isIgnored() && !path.isPart())
             .toList();
     boolean few =
         others.size() <= MAX_OTHER_FILES
-            && others.stream().map(PartPath::folders).distinct().count() <= 1
+            && others.stream().map(ArchivePath::folders).distinct().count() <= 1
             && others.stream().noneMatch(path -> ZippedTable.hasTableName(path.file()));
-    return entries.stream().anyMatch(entry -> entry.path().isPart()) && (few || isIceberg());
+    return entries.stream().anyMatch(entry -> entry.part().isPart()) && (few || isIceberg());
   }
 
   private boolean isIceberg() {
     return entries.stream().anyMatch(entry -> entry.path().file().endsWith(".metadata.json"));
   }
 
-  ConvertedFile convert(Path folder) throws IOException {
+  private ConvertedFile convert(Path folder) throws IOException {
     if (entries.stream().anyMatch(entry -> entry.path().folders().contains("_delta_log"))) {
       throw ParquetTable.versioned(name, "Delta Lake");
     }
@@ -99,15 +96,15 @@ public final class ParquetParts {
   private List<Entry> parts() {
     List<Entry> parts =
         entries.stream()
-            .filter(entry -> entry.path().isPart())
-            .sorted(Comparator.comparing(entry -> entry.path().sortKey()))
+            .filter(entry -> entry.part().isPart())
+            .sorted(Comparator.comparing(entry -> entry.part().sortKey()))
             .toList();
     long bytes = 0;
     for (Entry part : parts) {
       ConvertedFile.checkSize(name, part.entry().getSize());
       bytes += part.entry().getSize();
       ConvertedFile.checkSize(name, bytes);
-      checkSameTable(parts.get(0).path(), part.path());
+      checkSameTable(parts.get(0).part(), part.part());
     }
     return parts;
   }
@@ -117,7 +114,7 @@ public final class ParquetParts {
       throw DatasetErrors.invalidFile(
               ("%s holds several tables, such as %s and %s. Choose one file, or a folder with the parts"
                       + " of one table; another can be the test set (--test).")
-                  .formatted(name, Words.printable(first.whole()), Words.printable(other.whole())))
+                  .formatted(name, first.path(), other.path()))
           .withReason(ReasonCode.SEVERAL_TABLES, name);
     }
   }
@@ -125,21 +122,13 @@ public final class ParquetParts {
   private Part part(Entry entry, Path copy) {
     return new Part(
         Words.safe(name + "/" + entry.path().whole()),
-        entry.path().partition(),
-        () -> unpack(entry.entry(), copy));
+        entry.part().partition(),
+        () -> unpack(entry, copy));
   }
 
-  /** Trusts no entry to be as small as the directory says. */
-  private Path unpack(ZipEntry entry, Path copy) throws IOException {
-    try (InputStream in = zip.getInputStream(entry);
-        FileChannel out =
-            FileChannel.open(
-                copy, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-      out.transferFrom(Channels.newChannel(in), 0, entry.getSize());
-      return copy;
-    } catch (EOFException e) {
-      throw DatasetErrors.invalidFile(name + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, name);
-    }
+  /** A part is read twice, but counts towards the limit of the archive only once. */
+  private Path unpack(Entry entry, Path copy) throws IOException {
+    (unpacked.add(entry) ? unpacker : new Unpacker(name)).unpack(zip, entry.entry(), copy);
+    return copy;
   }
 }

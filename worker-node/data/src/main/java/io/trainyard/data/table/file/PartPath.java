@@ -1,6 +1,6 @@
 package io.trainyard.data.table.file;
 
-import io.trainyard.contract.dataset.SystemFiles;
+import io.trainyard.data.archive.ArchivePath;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The path of a file in a folder of Parquet parts, such as year=2024/part-0.parquet. */
-public record PartPath(List<String> folders, String file) {
+public record PartPath(ArchivePath path) {
   private static final Pattern PARQUET = Pattern.compile("(?is).*\\.(parquet|parq|pq)");
 
   /** How Spark, Dask, DuckDB and pyarrow call parts. */
@@ -25,40 +25,35 @@ public record PartPath(List<String> folders, String file) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
   private static final String NO_VALUE = "__HIVE_DEFAULT_PARTITION__";
 
-  static PartPath of(String path) {
-    // Windows PowerShell separates folders by backslashes.
-    List<String> names = List.of(path.replaceFirst("^\\./", "").split("[/\\\\]", -1));
-    return new PartPath(names.subList(0, names.size() - 1), names.get(names.size() - 1));
-  }
-
   /** Whether a program wrote these tables, apart from a README.txt, as the parts of one. */
-  public static boolean areOneTable(Stream<String> tables) {
+  public static boolean areOneTable(Stream<ArchivePath> tables) {
     List<PartPath> paths =
         tables
-            .map(PartPath::of)
-            .filter(path -> !path.isIgnored() && !path.file.endsWith(".txt"))
+            .map(PartPath::new)
+            .filter(one -> !one.isIgnored() && !one.path.file().endsWith(".txt"))
             .toList();
-    return paths.stream().allMatch(path -> path.isPart() && path.hasNameOfPart())
+    return paths.stream().allMatch(one -> one.isPart() && one.hasNameOfPart())
         && paths.stream().map(PartPath::table).distinct().count() == 1;
   }
 
-  /** Whether it is a file such as _SUCCESS or _temporary/0.parquet, or one that a system added. */
+  /** Whether it is a file such as _SUCCESS or _temporary/0.parquet. */
   boolean isIgnored() {
-    return file.isEmpty()
-        || isHidden(file)
-        || folders.stream().anyMatch(folder -> isHidden(folder) && !isPartition(folder));
-  }
-
-  private static boolean isHidden(String name) {
-    return name.startsWith("_") || SystemFiles.isSystemFile(name);
+    return path.file().startsWith("_")
+        || path.folders().stream()
+            .anyMatch(folder -> folder.startsWith("_") && !isPartition(folder));
   }
 
   boolean isPart() {
-    return !isIgnored() && PARQUET.matcher(file).matches();
+    return !isIgnored() && isParquet(path.file());
+  }
+
+  static boolean isParquet(String file) {
+    return PARQUET.matcher(file).matches();
   }
 
   private boolean hasNameOfPart() {
-    return WRITERS_NAME.matcher(file).lookingAt()
+    List<String> folders = path.folders();
+    return WRITERS_NAME.matcher(path.file()).lookingAt()
         || (!folders.isEmpty() && isPartition(folders.get(folders.size() - 1)));
   }
 
@@ -68,14 +63,14 @@ public record PartPath(List<String> folders, String file) {
 
   /** Is equal for the parts of one table: their other folders, and a word such as train. */
   List<Object> table() {
-    Matcher split = SPLIT.matcher(file.toLowerCase(Locale.ROOT));
-    List<String> others = folders.stream().filter(folder -> !isPartition(folder)).toList();
+    Matcher split = SPLIT.matcher(path.file().toLowerCase(Locale.ROOT));
+    List<String> others = path.folders().stream().filter(folder -> !isPartition(folder)).toList();
     return List.of(others, split.find() ? split.group(1) : "");
   }
 
   Map<String, String> partition() {
     Map<String, String> cells = new LinkedHashMap<>();
-    for (String folder : folders.stream().filter(PartPath::isPartition).toList()) {
+    for (String folder : path.folders().stream().filter(PartPath::isPartition).toList()) {
       String[] pair = folder.split("=", 2);
       cells.put(unescaped(pair[0]), pair[1].equals(NO_VALUE) ? "" : unescaped(pair[1]));
     }
@@ -91,10 +86,8 @@ public record PartPath(List<String> folders, String file) {
 
   /** Sorts month=2 before month=10, which keeps the rows of a log in order. */
   String sortKey() {
-    return NUMBER.matcher(whole()).replaceAll(n -> "0".repeat(9 - n.group().length()) + n.group());
-  }
-
-  String whole() {
-    return folders.isEmpty() ? file : String.join("/", folders) + "/" + file;
+    return NUMBER
+        .matcher(path.whole())
+        .replaceAll(n -> "0".repeat(9 - n.group().length()) + n.group());
   }
 }

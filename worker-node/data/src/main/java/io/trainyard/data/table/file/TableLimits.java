@@ -1,9 +1,11 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.data.archive.Unpacker;
+
 /** What a table file may have at most. */
 public final class TableLimits {
   /** Size of the text of a table that is compressed or a spreadsheet. Plain text may be larger. */
-  public static final long MAX_UNPACKED_BYTES = 1L << 30;
+  public static final long MAX_UNPACKED_BYTES = Unpacker.MAX_BYTES;
 
   public static final int MAX_COLUMNS = 50_000;
 

@@ -47,9 +47,9 @@ final class ZippedTable {
             folder,
             text -> OpenDocumentSheet.convert(file.name(), zip, ConvertedFile.LIMITS, text));
       }
-      ParquetParts parts = new ParquetParts(file.name(), zip);
-      if (parts.fillArchive()) {
-        return parts.convert(folder);
+      if (zip.stream().anyMatch(entry -> PartPath.isParquet(entry.getName()))
+          && ParquetParts.areIn(file)) {
+        return ParquetParts.convert(file, folder);
       }
       ZipEntry table = findTable(file.name(), zip);
       ConvertedFile.checkSize(file.name(), table.getSize());
@@ -57,8 +57,7 @@ final class ZippedTable {
         return ConvertedFile.unpack(file.name(), in, folder);
       }
     } catch (ZipException e) {
-      throw DatasetErrors.invalidFile(file.name() + " is damaged or cut off.", e)
-          .withReason(ReasonCode.FILE_DAMAGED, file.name());
+      throw DatasetErrors.damagedFile(file.name(), e);
     }
   }
 

@@ -201,8 +201,7 @@ public final class ParquetTable {
         throw e;
       } catch (RuntimeException e) {
         // The library reports damage with exceptions of many kinds.
-        throw DatasetErrors.invalidFile(part.name() + " is damaged or cut off.", e)
-            .withReason(ReasonCode.FILE_DAMAGED, part.name());
+        throw DatasetErrors.damagedFile(part.name(), e);
       }
     }
   }

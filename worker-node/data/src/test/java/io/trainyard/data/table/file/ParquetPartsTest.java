@@ -3,6 +3,7 @@ package io.trainyard.data.table.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.series.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
@@ -151,9 +152,10 @@ class ParquetPartsTest {
       String escaped =
           URLEncoder.encode(value.toString(), StandardCharsets.UTF_8).replace("+", "%20");
 
-      assertThat(PartPath.of("k=" + escaped + "/0.parquet").partition())
+      assertThat(new PartPath(ArchivePath.parse("k=" + escaped + "/0.parquet")).partition())
           .isEqualTo(Map.of("k", value.toString()));
     }
-    assertThat(PartPath.of("k=5%+x/0.parquet").partition()).isEqualTo(Map.of("k", "5%+x"));
+    assertThat(new PartPath(ArchivePath.parse("k=5%+x/0.parquet")).partition())
+        .isEqualTo(Map.of("k", "5%+x"));
   }
 }
