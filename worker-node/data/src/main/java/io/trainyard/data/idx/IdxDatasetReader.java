@@ -89,8 +89,10 @@ public final class IdxDatasetReader {
     return new ParsedDataset(
         DatasetManifest.IMAGE_CLASSIFICATION,
         training,
+        Optional.empty(),
         test,
         balance,
+        List.of(),
         List.of(),
         List.of(),
         0,

@@ -11,23 +11,16 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 
 /** Converts items back to pictures for display. */
-public final class ItemPicturePreparer {
-  private static final int MAX_SIDE = 64;
-
+final class ItemPicturePreparer {
   private ItemPicturePreparer() {}
 
   /**
-   * Returns the item as a PNG, scaled down to at most 64 pixels per side.
+   * Returns the item as a PNG, scaled down to at most so many pixels per side.
    *
    * @param item its bytes, one per number
    * @return empty if the item is not a picture: rows x columns with one or three channels
    */
-  public static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item) throws IOException {
-    return encodePng(shape, item, MAX_SIDE);
-  }
-
-  /** The same with another limit for the sides. */
-  public static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item, int maxSide)
+  static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item, int maxSide)
       throws IOException {
     if (shape.pictureChannels() == 0) {
       return Optional.empty();

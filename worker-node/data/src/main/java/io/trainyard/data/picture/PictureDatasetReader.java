@@ -143,12 +143,8 @@ public final class PictureDatasetReader {
                   + ".");
       throw DatasetErrors.withFaults(refusal, faults.count(), faults.count(), faults.first());
     }
-    List<String> warnings = new ArrayList<>();
-    if (pictures.hasNumbers()) {
-      DatasetCheck.checkNumbers(staging, faults);
-    } else {
-      warnings.addAll(DatasetCheck.check(staging, faults));
-    }
+    List<String> warnings =
+        new ArrayList<>(DatasetCheck.check(staging, faults, pictures.hasNumbers()));
     warnings.addAll(notes);
     return pictures.toDataset(faults, warnings);
   }

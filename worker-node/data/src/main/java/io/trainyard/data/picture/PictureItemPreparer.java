@@ -10,12 +10,16 @@ import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts pictures, or the numbers of their pixels, for one request. */
-public final class PictureItemPreparer implements ItemPreparer {
+final class PictureItemPreparer implements ItemPreparer {
   private static final int WHITE = 255;
 
   /** A decoded picture can take 100 MB, so only one is decoded at a time. */
@@ -28,7 +32,7 @@ public final class PictureItemPreparer implements ItemPreparer {
   private final PicturePreparation preparation;
   private final UnaryOperator<byte[]> heifConversion;
 
-  public PictureItemPreparer(
+  PictureItemPreparer(
       ItemShape shape, PicturePreparation preparation, UnaryOperator<byte[]> heifConversion) {
     this.heifConversion = heifConversion;
     this.shape = shape;
@@ -43,22 +47,31 @@ public final class PictureItemPreparer implements ItemPreparer {
   @Override
   public void checkKind(Class<? extends Item> kind) {
     if (kind == Item.Row.class) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_ITEM,
-          "This model was trained on pictures, not on a table. Send a picture, or its numbers from 0"
-              + " to 255 as \"item\".");
+      throw noTable();
     }
   }
 
   @Override
-  public EncodedItem encode(Item item) {
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink) {
+    throw noTable();
+  }
+
+  private static TrainyardException noTable() {
+    return new TrainyardException(
+        ErrorCode.INVALID_ITEM,
+        "This model was trained on pictures, not on a table. Send a picture, or its numbers from 0"
+            + " to 255 as \"item\".");
+  }
+
+  @Override
+  public PreparedItem prepare(Item item) {
     if (item instanceof Item.Picture picture) {
       return decode(picture);
     }
-    return new EncodedItem(content(bytes(((Item.Values) item).values())), /* picture= */ null);
+    return new PreparedItem(content(bytes(((Item.Values) item).values())), null, List.of());
   }
 
-  private EncodedItem decode(Item.Picture picture) {
+  private PreparedItem decode(Item.Picture picture) {
     synchronized (DECODING) {
       byte[] file = picture.file(PictureUse.MAX_STORED_FILE_BYTES);
       if (!HeifFile.matches(file)) {
@@ -71,11 +84,11 @@ public final class PictureItemPreparer implements ItemPreparer {
     }
   }
 
-  private EncodedItem decode(byte[] file, Item.Picture picture) {
+  private PreparedItem decode(byte[] file, Item.Picture picture) {
     synchronized (DECODING) {
       PredictionItem made =
           PredictionItem.of(file, shape, preparation, picture.invert(), picture.fit());
-      return new EncodedItem(content(made.item()), made.use());
+      return new PreparedItem(content(made.item()), made.use(), List.of());
     }
   }
 

@@ -137,6 +137,7 @@ final class PictureStaging {
         choice.previewBalance(arrangement.splits()),
         List.of(),
         List.of(),
+        List.of(),
         faults.count(),
         faults.first(),
         warnings,

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.kind.DataKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,8 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Shows stored recordings. */
-public final class RecordingSamples {
-  private static final int MAX_SAMPLES = 30;
+final class RecordingSamples {
   private static final int OF_CLASS = 3;
   private static final int OF_NUMBER = 12;
   private static final int DIGITS = 4;
@@ -26,12 +26,13 @@ public final class RecordingSamples {
    *
    * @param classes 1 for a number
    */
-  public static List<Integer> choose(double[] labels, int classes) {
-    int each = classes == 1 ? OF_NUMBER : Math.max(1, Math.min(OF_CLASS, MAX_SAMPLES / classes));
+  static List<Integer> choose(double[] labels, int classes) {
+    int each =
+        classes == 1 ? OF_NUMBER : Math.max(1, Math.min(OF_CLASS, DataKind.MAX_SAMPLES / classes));
     int[] taken = new int[classes];
     InterleavedOrder order = new InterleavedOrder(labels.length);
     List<Integer> chosen = new ArrayList<>();
-    for (int i = 0; i < labels.length && chosen.size() < MAX_SAMPLES; i++) {
+    for (int i = 0; i < labels.length && chosen.size() < DataKind.MAX_SAMPLES; i++) {
       int item = (int) order.indexAt(i);
       if (taken[classes == 1 ? 0 : (int) labels[item]]++ < each) {
         chosen.add(item);
@@ -42,7 +43,7 @@ public final class RecordingSamples {
   }
 
   /** Its values are the range of each channel, for those who cannot draw it. */
-  public static ItemSample of(String label, SeriesPreparation preparation, float[] item) {
+  static ItemSample of(String label, SeriesPreparation preparation, float[] item) {
     RecordingSample recording = RecordingSample.of(preparation, item);
     List<String> ranges =
         recording.values().stream()

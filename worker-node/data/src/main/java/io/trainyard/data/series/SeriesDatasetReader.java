@@ -8,19 +8,17 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.staging.StagingLimits;
 import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
  * Reads recordings in any form as a dataset. The files are read twice, first to plan the items and
  * then to stage them. Blocking; not thread-safe.
  */
-public final class SeriesDatasetReader {
+final class SeriesDatasetReader {
   private static final int NAMED = 10;
   private static final Map<String, String> APART = Map.of("joinFiles", "false");
 
@@ -48,27 +46,19 @@ public final class SeriesDatasetReader {
   /**
    * Reads a table, a .ts file, or an archive of these.
    *
-   * @param folder where the items are staged until the returned dataset is closed
-   * @param holdOut which recordings become test items if the files have no test set
    * @throws TrainyardException INVALID_DATASET if the data is rejected as a whole
    */
-  public static ParsedDataset read(
-      DatasetFile file,
-      Optional<DatasetFile> test,
-      UploadOptions options,
-      Path folder,
-      StagingLimits limits,
-      HoldOut holdOut)
-      throws IOException {
-    Reading reading = Reading.of(options, folder, null, List.of());
-    try (TrackFile tracks = TrackFile.open(file, reading, null)) {
+  static ParsedDataset read(Upload upload) throws IOException {
+    UploadOptions options = upload.options();
+    Reading reading = Reading.of(options, upload.folder(), null, List.of());
+    try (TrackFile tracks = TrackFile.open(upload.file(), reading, null)) {
       Survey first = survey(tracks, options);
       List<String> sensors = first.sensors().common();
       if (first.foundNoSensor() && options.series().joinFiles() == null) {
         // Despite their names, the tables have several recordings each.
         Map<String, String> fields = options.fields();
         fields.putAll(APART);
-        return read(file, test, UploadOptions.of(fields), folder, limits, holdOut);
+        return read(upload.with(UploadOptions.of(fields)));
       }
       TrackFile chosen =
           tracks instanceof SensorTracks all ? all.only(sensors, first.hasLabelColumn()) : tracks;
@@ -79,14 +69,14 @@ public final class SeriesDatasetReader {
               ? survey(chosen, options)
               : first;
       Reading tested =
-          Reading.of(options, folder, null, survey.classes()).joining(sensors).tested();
+          Reading.of(options, upload.folder(), null, survey.classes()).joining(sensors).tested();
       return withSensorWarnings(
           stage(
               chosen,
-              survey.plan(file.name()),
-              test,
+              survey.plan(upload.file().name()),
+              upload.test(),
               tested,
-              ItemStaging.open(folder, limits, holdOut)),
+              upload.openStaging()),
           sensors,
           Stream.concat(first.sensors().rare().stream(), survey.rareChannels().stream()).toList());
     }
@@ -138,11 +128,7 @@ public final class SeriesDatasetReader {
     List<String> warnings = new ArrayList<>(recordings.warnings());
     DatasetFaults faults = recordings.faults();
     boolean number = plan.numbers().isPresent();
-    if (number) {
-      DatasetCheck.checkNumbers(staging, faults);
-    } else {
-      warnings.addAll(DatasetCheck.check(staging, faults));
-    }
+    warnings.addAll(DatasetCheck.check(staging, faults, number));
     int bytes = recordings.itemBytes();
     SplitChoice choice = new SplitChoice(staging.pool(bytes, number), staging.holdOut());
     Arrangement arrangement =
@@ -156,6 +142,7 @@ public final class SeriesDatasetReader {
         staging.testItems(bytes).map(items -> new SeriesItems(items, preparation)),
         choice.previewBalance(arrangement.splits()),
         List.of(),
+        preparation.channelNames(),
         RecordingSamples.pick(training, choice.pool().classes()),
         faults.count(),
         faults.first(),

@@ -7,6 +7,11 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +27,8 @@ public final class SeriesItemPreparer implements ItemPreparer {
     this.recordings = new NewRecordings(preparation);
   }
 
-  public static EncodedItem encode(NewRecordings.Found recording) {
-    return new EncodedItem(ItemContent.of(recording.item().get()), null, recording.notes());
+  private static PreparedItem prepare(NewRecordings.Found recording) {
+    return new PreparedItem(ItemContent.of(recording.item().get()), null, recording.notes());
   }
 
   @Override
@@ -39,7 +44,7 @@ public final class SeriesItemPreparer implements ItemPreparer {
   }
 
   @Override
-  public EncodedItem encode(Item item) {
+  public PreparedItem prepare(Item item) {
     List<@Nullable Object> values = ((Item.Values) item).values();
     int count = preparation.channels().size();
     int lists = ((Item.Values) item).lists();
@@ -54,7 +59,7 @@ public final class SeriesItemPreparer implements ItemPreparer {
       channels[i / steps][i % steps] =
           values.get(i) instanceof Number number ? number.doubleValue() : Double.NaN;
     }
-    return encode(recordings.of(channels));
+    return prepare(recordings.of(channels));
   }
 
   private TrainyardException refused(String start) {
@@ -63,6 +68,19 @@ public final class SeriesItemPreparer implements ItemPreparer {
         "item",
         "%s a list of numbers for each channel: %s."
             .formatted(start, Words.some(preparation.channelNames(), SHOWN_CHANNELS)));
+  }
+
+  @Override
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
+      throws IOException {
+    List<String> columns = NewRecordings.Found.COLUMNS;
+    sink.begin(columns, new ItemSink.LabelColumn("label", columns.size() - 1));
+    recordings.read(
+        file,
+        classes,
+        scratch,
+        found -> sink.add(found.name(), found.cells(), () -> prepare(found)));
+    return notes();
   }
 
   @Override

@@ -20,9 +20,15 @@ public final class DatasetCheck {
   /**
    * Throws INVALID_DATASET if more than half of the items are invalid or training would be
    * pointless. Otherwise returns warnings, one sentence each.
+   *
+   * @param numbers whether the label is a number, so that there are no classes to check
    */
-  public static List<String> check(ItemStaging staging, DatasetFaults faults) {
+  public static List<String> check(ItemStaging staging, DatasetFaults faults, boolean numbers) {
     checkFaults(staging, faults);
+    if (numbers) {
+      checkSize(staging, faults);
+      return List.of();
+    }
     ClassCounts balance = staging.balance();
     balance.checkTrainable();
     checkSize(staging, faults);
@@ -36,12 +42,6 @@ public final class DatasetCheck {
       warnings.add(ImportNote.CLASSES_MERGED.sentence(Words.some(merged, MAX_NAMED)));
     }
     return warnings;
-  }
-
-  /** The same for items whose label is a number. */
-  public static void checkNumbers(ItemStaging staging, DatasetFaults faults) {
-    checkFaults(staging, faults);
-    checkSize(staging, faults);
   }
 
   /**

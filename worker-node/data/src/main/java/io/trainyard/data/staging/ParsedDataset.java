@@ -7,8 +7,6 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.IndexedItems;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param validation empty if some of the training items are to be held out for validation
  * @param test empty if some of the training items are to be held out as a test set
  * @param features one for each number of a table's items; empty for pictures
- * @param rows the first rows of a table as text; empty for pictures
+ * @param columns the names for the values of the rows
+ * @param rows the first rows of a table as text, or some recordings; empty for pictures
  * @param faultCount number of invalid items, which were left out
  * @param firstFaults the first invalid items
  * @param warnings problems that do not prevent training, one sentence each; those of the
@@ -38,6 +37,7 @@ public record ParsedDataset(
     Optional<IndexedItems> test,
     ClassCounts balance,
     List<Feature> features,
+    List<String> columns,
     List<ItemSample> rows,
     long faultCount,
     List<DatasetFault> firstFaults,
@@ -56,6 +56,7 @@ public record ParsedDataset(
 
   public ParsedDataset {
     features = List.copyOf(features);
+    columns = List.copyOf(columns);
     rows = List.copyOf(rows);
     firstFaults = List.copyOf(firstFaults);
     warnings =
@@ -63,38 +64,6 @@ public record ParsedDataset(
             .distinct()
             .toList();
     tableColumns = List.copyOf(tableColumns);
-  }
-
-  /** Creates a dataset without a validation split. */
-  public ParsedDataset(
-      String kind,
-      IndexedItems training,
-      Optional<IndexedItems> test,
-      ClassCounts balance,
-      List<Feature> features,
-      List<ItemSample> rows,
-      long faultCount,
-      List<DatasetFault> firstFaults,
-      List<String> warnings,
-      @Nullable Preparation preparation,
-      List<ColumnPreview> tableColumns,
-      Arrangement arrangement,
-      StagedFiles stagedFiles) {
-    this(
-        kind,
-        training,
-        Optional.empty(),
-        test,
-        balance,
-        features,
-        rows,
-        faultCount,
-        firstFaults,
-        warnings,
-        preparation,
-        tableColumns,
-        arrangement,
-        stagedFiles);
   }
 
   /** The same dataset with a further warning, which comes first. */
@@ -113,6 +82,7 @@ public record ParsedDataset(
         test,
         balance,
         features,
+        columns,
         rows,
         faultCount,
         firstFaults,
@@ -121,16 +91,6 @@ public record ParsedDataset(
         tableColumns,
         warned,
         stagedFiles);
-  }
-
-  /** The names of the columns of {@link #rows()}. */
-  public List<String> columns() {
-    if (preparation instanceof SeriesPreparation series) {
-      return series.channelNames();
-    }
-    return preparation instanceof TablePreparation table
-        ? table.learnedColumns()
-        : features.stream().map(Feature::name).toList();
   }
 
   public long items() {

@@ -1,31 +1,18 @@
 package io.trainyard.data.table;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.List;
-import java.util.Optional;
 
-/** Finds out how the rows of a stored dataset were prepared. */
+/** Finds out how the rows of a table were prepared that an earlier version stored. */
 public final class StoredTablePreparation {
   private StoredTablePreparation() {}
 
-  /**
-   * Returns the preparation of a table; empty for pictures. Manifests of earlier versions have only
-   * features, all of them numbers with a decimal point.
-   */
-  public static Optional<TablePreparation> of(DatasetManifest manifest) {
-    if (manifest.preparation() instanceof TablePreparation preparation) {
-      return Optional.of(preparation);
-    }
-    List<Feature> features = manifest.features();
-    return features == null ? Optional.empty() : Optional.of(ofFeatures(features));
-  }
-
-  private static TablePreparation ofFeatures(List<Feature> features) {
+  /** Such manifests have only features, all of them numbers with a decimal point. */
+  public static TablePreparation of(List<Feature> features) {
     List<InputColumn> inputs =
         features.stream().<InputColumn>map(StoredTablePreparation::toInput).toList();
     List<String> names = features.stream().map(Feature::name).toList();

@@ -225,11 +225,7 @@ public final class TableDatasetReader {
     List<String> all = new ArrayList<>(warnings);
     all.addAll(texts.warnings());
     TableColumn label = classColumn(columns);
-    if (label.isNumberLabel()) {
-      DatasetCheck.checkNumbers(staging, faults);
-    } else {
-      all.addAll(DatasetCheck.check(staging, faults));
-    }
+    all.addAll(DatasetCheck.check(staging, faults, label.isNumberLabel()));
     List<TableColumn> inputs = inputs(columns);
     int rowBytes =
         inputs.size() * Double.BYTES + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
@@ -260,9 +256,11 @@ public final class TableDatasetReader {
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,
         new TableItemSource(training, trained),
+        Optional.empty(),
         test.map(items -> new TableItemSource(items, trained)),
         choice.previewBalance(arrangement.splits()),
         preparation.features(),
+        preparation.learnedColumns(),
         samples,
         faults.count(),
         faults.first(),

@@ -6,27 +6,33 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, or the values of their cells, for one request. */
-public final class TableItemPreparer implements ItemPreparer {
+final class TableItemPreparer implements ItemPreparer {
   private static final int MAX_SHOWN_COLUMNS = 10;
 
   private final TablePreparation preparation;
   private final PredictionRowPreparer rows;
 
-  public TableItemPreparer(TablePreparation preparation) {
+  TableItemPreparer(TablePreparation preparation) {
     this.preparation = preparation;
     this.rows = new PredictionRowPreparer(preparation);
   }
@@ -49,8 +55,45 @@ public final class TableItemPreparer implements ItemPreparer {
   }
 
   @Override
-  public EncodedItem encode(Item item) {
-    return EncodedItem.ofRow(rows, cells(item));
+  public PreparedItem prepare(Item item) {
+    return prepare(rows, cells(item));
+  }
+
+  private static PreparedItem prepare(
+      PredictionRowPreparer rows, Map<String, ? extends @Nullable Object> row) {
+    ItemContent content = rows.encode(row);
+    return new PreparedItem(content, null, rows.notesOfLastRow());
+  }
+
+  @Override
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
+      throws IOException {
+    try (TableRows table = TableRows.open(file, scratch, preparation)) {
+      PredictionRowPreparer ofFile = table.preparer(preparation);
+      sink.begin(table.columns(), labelColumn(table.columns()));
+      long number = 0;
+      for (var row = table.next(); row.isPresent(); row = table.next()) {
+        var cells = row.get();
+        number++;
+        sink.add(Long.toString(number), List.copyOf(cells.values()), () -> prepare(ofFile, cells));
+      }
+      return ofFile.notes();
+    }
+  }
+
+  private ItemSink.@Nullable LabelColumn labelColumn(List<String> columns) {
+    String name = Objects.requireNonNullElse(preparation.classColumn(), "");
+    int index = name.isEmpty() ? -1 : find(columns, name);
+    return index < 0 ? null : new ItemSink.LabelColumn(name, index);
+  }
+
+  /** Without names, the column is the same one only in a table of the same width. */
+  private int find(List<String> columns, String name) {
+    if (preparation.header()) {
+      return WordIndex.of(columns).find(name);
+    }
+    List<String> trained = preparation.columns();
+    return columns.size() == trained.size() ? trained.indexOf(name) : -1;
   }
 
   private Map<String, @Nullable Object> cells(Item item) {

@@ -173,12 +173,7 @@ public final class TextFolderReader {
   }
 
   private ParsedDataset toDataset() throws IOException {
-    List<String> warnings = new ArrayList<>();
-    if (numbers) {
-      DatasetCheck.checkNumbers(staging, faults);
-    } else {
-      warnings.addAll(DatasetCheck.check(staging, faults));
-    }
+    List<String> warnings = new ArrayList<>(DatasetCheck.check(staging, faults, numbers));
     warnings.addAll(notes);
     Optional.ofNullable(firstDoubt).ifPresent(warnings::add);
     warnings.addAll(texts.warnings());
@@ -212,6 +207,7 @@ public final class TextFolderReader {
         test.map(items -> new TableItemSource(items, trained)),
         choice.previewBalance(arrangement.splits()),
         preparation.features(),
+        preparation.learnedColumns(),
         samples,
         faults.count(),
         faults.first(),

@@ -259,7 +259,7 @@ class PictureDatasetReaderTest extends PictureReaderFixture {
       dataset.training().read(0, item);
 
       byte[] png =
-          ItemPicturePreparer.encodePng(dataset.training().itemShape(), item).orElseThrow();
+          ItemPicturePreparer.encodePng(dataset.training().itemShape(), item, 64).orElseThrow();
 
       BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
       assertThat(List.of(image.getWidth(), image.getHeight())).containsExactly(8, 8);

@@ -32,10 +32,10 @@ class PictureItemPreparerTest {
               return converted.join();
             });
 
-    CompletableFuture<?> heic = encode(preparer, "....ftypheic".getBytes(StandardCharsets.UTF_8));
+    CompletableFuture<?> heic = prepare(preparer, "....ftypheic".getBytes(StandardCharsets.UTF_8));
     try {
       started.get(30, SECONDS);
-      assertThat(encode(preparer, png.toByteArray()).get(30, SECONDS)).isNotNull();
+      assertThat(prepare(preparer, png.toByteArray()).get(30, SECONDS)).isNotNull();
     } finally {
       converted.complete(png.toByteArray());
     }
@@ -43,9 +43,9 @@ class PictureItemPreparerTest {
     assertThat(heic.get(30, SECONDS)).isNotNull();
   }
 
-  private static CompletableFuture<?> encode(PictureItemPreparer preparer, byte[] file) {
+  private static CompletableFuture<?> prepare(PictureItemPreparer preparer, byte[] file) {
     Item picture = new Item.Picture(file, Invert.AUTO, Fit.AUTO);
     return CompletableFuture.supplyAsync(
-        () -> preparer.encode(picture), work -> new Thread(work).start());
+        () -> preparer.prepare(picture), work -> new Thread(work).start());
   }
 }

@@ -2,6 +2,8 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
@@ -101,7 +103,14 @@ abstract class SeriesFixture {
         .forEach(pair -> fields.put(pair[0], pair[1]));
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
     ParsedDataset dataset =
-        new TableUpload(file, Optional.empty(), UploadOptions.of(fields), folder, limits).read();
+        DataKinds.read(
+            new Upload(
+                Upload.SentAs.TABLE,
+                file,
+                Optional.empty(),
+                UploadOptions.of(fields),
+                folder,
+                limits));
     opened.add(dataset);
     return dataset;
   }

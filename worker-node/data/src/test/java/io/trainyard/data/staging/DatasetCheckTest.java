@@ -18,7 +18,7 @@ class DatasetCheckTest {
         staging.add(DestinationSplit.TRAINING, name, new byte[1]);
       }
 
-      assertThat(DatasetCheck.check(staging, new DatasetFaults()))
+      assertThat(DatasetCheck.check(staging, new DatasetFaults(), false))
           .singleElement()
           .asString()
           .startsWith("Classes Cat / cat differ only in letter case or a final period.");

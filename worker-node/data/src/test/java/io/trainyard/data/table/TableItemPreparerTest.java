@@ -31,7 +31,7 @@ class TableItemPreparerTest {
 
   @Test
   void aRowAListAndAFileGiveTheSameItem() {
-    ItemContent row = preparer.encode(new Item.Row(Map.of("review", "Zu spät"))).content();
+    ItemContent row = preparer.prepare(new Item.Row(Map.of("review", "Zu spät"))).content();
 
     assertThat(row.texts()).containsExactly("Zu spät");
     assertThat(row.numbers()).containsExactly((float) StrictMath.log(9.0 / 41));
@@ -40,15 +40,15 @@ class TableItemPreparerTest {
             new Item.Values(List.of("Zu spät")),
             file("Zu spät\r\n".getBytes(StandardCharsets.UTF_16)))) {
       preparer.checkKind(same.getClass());
-      assertThat(preparer.encode(same).content()).usingRecursiveComparison().isEqualTo(row);
+      assertThat(preparer.prepare(same).content()).usingRecursiveComparison().isEqualTo(row);
     }
   }
 
   @Test
   void refusesAPictureAndARowWithoutTheText() {
-    assertThatThrownBy(() -> preparer.encode(file(new byte[] {(byte) 0x89, 'P', 'N', 'G'})))
+    assertThatThrownBy(() -> preparer.prepare(file(new byte[] {(byte) 0x89, 'P', 'N', 'G'})))
         .hasMessage("This model was trained on texts, and the file is no text file.");
-    assertThatThrownBy(() -> preparer.encode(new Item.Row(Map.of("stars", 5))))
+    assertThatThrownBy(() -> preparer.prepare(new Item.Row(Map.of("stars", 5))))
         .hasMessageEndingWith("learned from: review.");
   }
 }

@@ -4,11 +4,10 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
@@ -158,13 +157,7 @@ final class DatasetPublisher {
         manifest.kind(),
         details.classItems(),
         List.of(),
-        textColumns(manifest),
+        DataKinds.of(manifest).textColumns(),
         NumberLabel.of(manifest.preparation()));
-  }
-
-  private static List<String> textColumns(DatasetManifest manifest) {
-    return manifest.preparation() instanceof TablePreparation table
-        ? table.texts().stream().map(TextColumn::name).toList()
-        : List.of();
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFileSizeLimit;
 import io.trainyard.data.item.Chunk;
@@ -259,7 +260,7 @@ public final class DatasetsService implements Datasets {
                   ChunkReadRetryPolicy.NO_RETRY)
               .get(0);
       return new SampleList(
-          view.id(), ItemSampler.columns(manifest), ItemSampler.pick(first, manifest));
+          view.id(), DataKinds.of(manifest).columns(), ItemSampler.pick(first, manifest));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);
@@ -273,7 +274,7 @@ public final class DatasetsService implements Datasets {
     AskedItems items =
         new AskedItems(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
     try {
-      return new SampleList(id, ItemSampler.columns(manifest), items.at(positions, pictureSide));
+      return new SampleList(id, DataKinds.of(manifest).columns(), items.at(positions, pictureSide));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);

@@ -8,13 +8,13 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.CorruptChunkException;
+import io.trainyard.data.kind.DataKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.store.Checksums;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,11 +105,8 @@ public record ImportableDataset(
   }
 
   private static void checkManifest(DatasetManifest manifest) {
-    require(
-        manifest.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-            || manifest.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION)
-            || manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION),
-        "its kind is unknown");
+    DataKind kind = DataKinds.of(manifest);
+    require(manifest.kind().equals(kind.name()), "its kind is unknown");
     require(
         manifest.classes() >= 1 && manifest.classes() <= NetworkLayout.MAX_CLASSES,
         "its number of classes is not supported");
@@ -124,23 +122,13 @@ public record ImportableDataset(
         manifest.labelFloats() == null
             || (manifest.labelFloats() == 1 && NumberLabel.of(manifest.preparation()) != null),
         "its labels do not fit what it predicts");
-    require(
-        manifest.preparation() instanceof SeriesPreparation series
-            ? manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)
-                && series.itemShape().equals(manifest.itemShape())
-                && manifest.numberFormat() == NumberFormat.FLOAT
-            : !manifest.kind().equals(DatasetManifest.SERIES_CLASSIFICATION),
-        "its items do not fit its recordings");
     var features = manifest.features();
     require(
         features == null || features.size() == manifest.itemSize(),
         "it does not have a name for each column");
-    if (manifest.preparation() instanceof TablePreparation table && !table.texts().isEmpty()) {
-      require(
-          table.itemSize() == manifest.itemSize()
-              && manifest.numberFormat() == NumberFormat.FLOAT
-              && table.texts().stream().allMatch(text -> text.meanBytes() >= 0),
-          "its items do not fit its columns of texts");
+    Optional<String> fault = kind.importFault(manifest);
+    if (fault.isPresent()) {
+      throw invalid(fault.get(), null);
     }
   }
 

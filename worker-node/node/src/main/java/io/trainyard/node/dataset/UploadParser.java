@@ -1,24 +1,19 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
 import io.trainyard.data.idx.IdxFileSizeLimit;
-import io.trainyard.data.picture.PictureDatasetReader;
-import io.trainyard.data.picture.PictureOptions;
-import io.trainyard.data.series.TableUpload;
+import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
-import io.trainyard.data.table.TextArchive;
-import io.trainyard.data.table.TextFolderReader;
 import io.trainyard.data.table.column.UnclearLabelException;
-import io.trainyard.data.table.file.ParquetParts;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
@@ -29,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads an upload with the reader for its format. Blocking. Safe for use by any thread. */
 final class UploadParser {
-  private static final String OWN_TEST_SET =
-      "Choose the test items yourself, and add them as the test set.";
-
   private final FreeDiskCheck disk;
 
   UploadParser(FreeDiskCheck disk) {
@@ -69,65 +61,35 @@ final class UploadParser {
   private ParsedDataset read(Content content, UploadOptions options, Path folder)
       throws IOException {
     StagingLimits limits = new StagingLimits(IdxFileSizeLimit.defaults().maxBytes(), disk::check);
-    HoldOut holdOut = HoldOut.of(options);
     if (content instanceof Content.Idx idx) {
-      refuseTableSplits(options);
+      Upload.refuseTableSplits(options);
       if (options.series().wantsSeries()) {
         throw DatasetErrors.invalidOption("as", "IDX files cannot be read as recordings.");
       }
       IdxFilePaths files =
           new IdxFilePaths(
               idx.trainImages(), idx.trainLabels(), idx.testImages(), idx.testLabels(), idx.name());
-      return IdxDatasetReader.read(files, folder, limits, holdOut);
+      return IdxDatasetReader.read(files, folder, limits, HoldOut.of(options));
     }
     if (content instanceof Content.Csv csv) {
-      return new TableUpload(
-              toUploadFile(csv.table()), toOptionalFile(csv.test()), options, folder, limits)
-          .read();
+      return DataKinds.read(
+          new Upload(
+              Upload.SentAs.TABLE,
+              toUploadFile(csv.table()),
+              toOptionalFile(csv.test()),
+              options,
+              folder,
+              limits));
     }
-    Content.Pictures pictures = (Content.Pictures) content;
-    TableUpload tables =
-        new TableUpload(
-            toUploadFile(pictures.archive()),
-            toOptionalFile(pictures.test()),
+    Content.Pictures zip = (Content.Pictures) content;
+    return DataKinds.read(
+        new Upload(
+            Upload.SentAs.ARCHIVE,
+            toUploadFile(zip.archive()),
+            toOptionalFile(zip.test()),
             options,
             folder,
-            limits);
-    if (tables.isArchiveOfRecordings()) {
-      return tables.readRecordings();
-    }
-    if (ParquetParts.areIn(toUploadFile(pictures.archive()))) {
-      return tables.read();
-    }
-    refuseTableSplits(options);
-    if (TextArchive.hasTexts(toUploadFile(pictures.archive()))) {
-      return TextFolderReader.read(
-          toUploadFile(pictures.archive()),
-          toOptionalFile(pictures.test()),
-          options,
-          folder,
-          limits,
-          holdOut);
-    }
-    return PictureDatasetReader.read(
-        toUploadFile(pictures.archive()),
-        toOptionalFile(pictures.test()),
-        PictureOptions.of(options),
-        folder,
-        limits,
-        holdOut);
-  }
-
-  /** Ignoring these options would give a score that the user takes for an honest one. */
-  private static void refuseTableSplits(UploadOptions options) {
-    if (options.group() != null && !options.group().equals(UploadOptions.NO_GROUP)) {
-      throw DatasetErrors.invalidOption(
-          "group", "Only a table can be split by groups. " + OWN_TEST_SET);
-    }
-    if (options.split() == SplitKind.TIME) {
-      throw DatasetErrors.invalidOption(
-          "split", "Only a table can be split by time. " + OWN_TEST_SET);
-    }
+            limits));
   }
 
   private static DatasetFile toUploadFile(UploadedFile file) {

@@ -61,13 +61,7 @@ final class UploadReader {
   private static UploadPreview preview(ParsedDataset dataset) {
     try {
       List<ItemSample> samples =
-          dataset.rows().isEmpty()
-              ? ItemSampler.pick(
-                  dataset.training(),
-                  dataset.balance().names(),
-                  dataset.features(),
-                  NumberLabel.of(dataset.preparation()))
-              : dataset.rows();
+          dataset.rows().isEmpty() ? ItemSampler.pick(dataset) : dataset.rows();
       return new UploadPreview(
           dataset.kind(),
           dataset.training().itemShape().dimensions(),

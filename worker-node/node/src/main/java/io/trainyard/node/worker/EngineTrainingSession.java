@@ -1,12 +1,11 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
-import io.trainyard.data.table.StoredTablePreparation;
+import io.trainyard.data.DataKinds;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -292,13 +290,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         0,
         0,
         SoftwareVersions.current(),
-        preparation(manifest));
-  }
-
-  /** Tables of earlier versions have only features. */
-  private static @Nullable Preparation preparation(DatasetManifest manifest) {
-    @Nullable Preparation stored = manifest.preparation();
-    return stored == null ? StoredTablePreparation.of(manifest).orElse(null) : stored;
+        DataKinds.preparationOf(manifest));
   }
 
   private void logOutcome(SessionOutcome outcome) {

@@ -9,13 +9,12 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,11 +35,11 @@ class ItemSamplerTest {
       double value, double mean, double deviation, String shown) throws IOException {
     Feature feature = new Feature("fare", mean, deviation);
 
-    List<ItemSample> samples =
-        ItemSampler.pick(
-            new OneNumber(feature.standardised(value)), List.of("a"), List.of(feature), null);
+    DatasetManifest oldTable = manifest(List.of(feature), null);
+    ByteBuffer raw =
+        ByteBuffer.allocate(6).putShort((short) 0).putFloat(feature.standardised(value));
 
-    assertThat(samples).containsExactly(ItemSample.row("a", List.of(shown)));
+    assertThat(samples(oldTable, raw)).containsExactly(ItemSample.row("a", List.of(shown)));
   }
 
   @Test
@@ -53,57 +52,32 @@ class ItemSamplerTest {
             "c",
             ",",
             List.of(new TextColumn("review", "", false, 16, 4)));
-    DatasetSplit none = new DatasetSplit(0, List.of());
-    DatasetManifest manifest =
-        new DatasetManifest(
-            DatasetManifest.TABULAR_CLASSIFICATION,
-            List.of(1),
-            1,
-            List.of("a"),
-            false,
-            NumberFormat.FLOAT,
-            table.features(),
-            none,
-            none,
-            none,
-            table);
     ByteBuffer raw = ByteBuffer.allocate(22).putShort((short) 0).putFloat(0.5f);
     TextSlots.of(table).write(List.of("Zu spät"), raw);
 
-    assertThat(ItemSampler.pick(CachedChunkSource.codecOf(manifest).unpack(raw.array()), manifest))
+    assertThat(samples(manifest(table.features(), table), raw))
         .containsExactly(new ItemSample("a", null, List.of("7"), Map.of("review", "Zu spät")));
   }
 
-  /** A dataset with a single item. */
-  private record OneNumber(float stored) implements IndexedItems {
-    @Override
-    public long items() {
-      return 1;
-    }
+  private static List<ItemSample> samples(DatasetManifest manifest, ByteBuffer raw)
+      throws IOException {
+    return ItemSampler.pick(CachedChunkSource.codecOf(manifest).unpack(raw.array()), manifest);
+  }
 
-    @Override
-    public ItemShape itemShape() {
-      return ItemShape.of(1);
-    }
-
-    @Override
-    public NumberFormat format() {
-      return NumberFormat.FLOAT;
-    }
-
-    @Override
-    public int classes() {
-      return 1;
-    }
-
-    @Override
-    public void read(long index, ByteBuffer into) {
-      into.putFloat(stored);
-    }
-
-    @Override
-    public int label(long index) {
-      return 0;
-    }
+  private static DatasetManifest manifest(
+      List<Feature> features, @Nullable TablePreparation table) {
+    DatasetSplit none = new DatasetSplit(0, List.of());
+    return new DatasetManifest(
+        DatasetManifest.TABULAR_CLASSIFICATION,
+        List.of(1),
+        1,
+        List.of("a"),
+        false,
+        NumberFormat.FLOAT,
+        features,
+        none,
+        none,
+        none,
+        table);
   }
 }

@@ -2,7 +2,7 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ItemPrediction;
-import io.trainyard.data.kind.ItemPreparer.EncodedItem;
+import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Numbers;
@@ -15,7 +15,7 @@ final class Answers {
 
   /** The prediction has an error if the answer is not finite. */
   static ItemPrediction of(
-      OpenModel open, String name, EncodedItem item, StoredNetworks.Answer given, int top) {
+      OpenModel open, String name, PreparedItem item, StoredNetworks.Answer given, int top) {
     float[] answer = given.numbers();
     Familiarity.Judgement judgement = given.judgement();
     ModelProvenance model = open.provenance();

@@ -1,14 +1,11 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.table.StoredTablePreparation;
+import io.trainyard.data.DataKinds;
 import io.trainyard.engine.model.ModelProvenance;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -19,17 +16,12 @@ import java.util.function.Function;
  */
 public record ModelPreparations(Function<String, DatasetManifest> manifests) {
 
-  /** Returns the preparation of a table or of pictures. */
   public Preparation of(ModelProvenance model) {
-    if (model.preparation() == null && model.itemShape().size() == 1) {
-      Optional<TablePreparation> table = StoredTablePreparation.of(manifest(model.datasetId()));
-      if (table.isPresent()) {
-        return table.get();
-      }
-    }
-    return model.preparation() != null
-        ? model.preparation()
-        : PicturePreparationFinder.of(null, model.itemShape(), model.labels());
+    Preparation known =
+        model.preparation() == null && model.itemShape().size() == 1
+            ? DataKinds.preparationOf(manifest(model.datasetId()))
+            : model.preparation();
+    return DataKinds.orPlain(known, model.itemShape(), model.labels());
   }
 
   private DatasetManifest manifest(String datasetId) {

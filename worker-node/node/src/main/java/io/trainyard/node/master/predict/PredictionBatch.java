@@ -5,7 +5,8 @@ import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
-import io.trainyard.data.kind.ItemPreparer.EncodedItem;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Collects the items of a request, so that many go through the network together, and hands on their
  * predictions in order. Not thread-safe.
  */
-final class PredictionBatch {
+final class PredictionBatch implements ItemSink {
   private static final int THRESHOLD_DIGITS = 6;
 
   private final StoredNetworks networks;
@@ -26,6 +27,7 @@ final class PredictionBatch {
   private final boolean strict;
   private final PredictionReceiver receiver;
   private final List<Entry> entries = new ArrayList<>();
+  private @Nullable ClassAgreement agreement;
   private long items;
   private long failures;
   private long unfamiliar;
@@ -46,18 +48,19 @@ final class PredictionBatch {
 
   /** Either the content of an item or the reason why it has none. */
   private record Entry(
-      String name, List<String> cells, @Nullable EncodedItem item, @Nullable String error) {}
+      String name, List<String> cells, @Nullable PreparedItem item, @Nullable String error) {}
 
-  /** Converts an item. May throw a TrainyardException about this single item. */
-  @FunctionalInterface
-  interface Encoding {
-    EncodedItem encode() throws IOException;
+  @Override
+  public void begin(List<String> columns, @Nullable LabelColumn label) throws IOException {
+    agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
+    receiver.begin(columns, model.classes());
   }
 
-  void add(String name, List<String> cells, Encoding encoding) throws IOException {
+  @Override
+  public void add(String name, List<String> cells, PendingItem pending) throws IOException {
     items++;
     try {
-      EncodedItem item = encoding.encode();
+      PreparedItem item = pending.prepare();
       entries.add(new Entry(name, cells, strict ? item.strictly() : item, null));
     } catch (TrainyardException e) {
       if (e.code().type() != ErrorType.USER) {
@@ -77,13 +80,13 @@ final class PredictionBatch {
         entries.stream()
             .map(Entry::item)
             .filter(Objects::nonNull)
-            .map(EncodedItem::content)
+            .map(PreparedItem::content)
             .toList();
     List<StoredNetworks.Answer> answers =
         contents.isEmpty() ? List.of() : networks.predict(model, contents);
     int next = 0;
     for (Entry entry : entries) {
-      EncodedItem item = entry.item();
+      PreparedItem item = entry.item();
       ItemPrediction prediction =
           item == null
               ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
@@ -92,6 +95,9 @@ final class PredictionBatch {
         firstFailure = entry.name() + ": " + prediction.error();
       }
       unfamiliar += Boolean.TRUE.equals(prediction.unfamiliar()) ? 1 : 0;
+      if (agreement != null) {
+        agreement.add(entry.cells(), prediction);
+      }
       receiver.add(entry.cells(), prediction);
     }
     entries.clear();
@@ -116,6 +122,9 @@ final class PredictionBatch {
           "The model answers %s from a probability of %s."
               .formatted(
                   model.provenance().labels().get(1), Words.number(threshold, THRESHOLD_DIGITS)));
+    }
+    if (agreement != null) {
+      notes.addAll(agreement.notes());
     }
     return notes;
   }

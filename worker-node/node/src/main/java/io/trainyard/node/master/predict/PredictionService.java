@@ -3,8 +3,6 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
@@ -12,10 +10,14 @@ import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.data.DataKinds;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
-import io.trainyard.data.kind.ItemPreparer.EncodedItem;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
@@ -24,7 +26,6 @@ import io.trainyard.node.service.Predictor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -35,9 +36,11 @@ import java.util.function.Supplier;
 public final class PredictionService implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
 
+  /** Limits memory: an LSTM stores its state after each row. */
+  private static final int MAX_ITEM_SIZE = 1_000_000;
+
   private final Supplier<RunRegistry> registry;
   private final StoredNetworks networks;
-  private final ItemPreparers preparers;
   private final Function<String, DatasetManifest> manifests;
   private final TestData testData;
   private final LongSupplier nanoTime;
@@ -60,7 +63,6 @@ public final class PredictionService implements Predictor {
       LongSupplier nanoTime) {
     this.registry = registry;
     this.networks = new StoredNetworks(loader, encoder, mathsThread);
-    this.preparers = new ItemPreparers(manifests);
     this.manifests = manifests;
     this.testData = testData;
     this.nanoTime = nanoTime;
@@ -70,7 +72,6 @@ public final class PredictionService implements Predictor {
   private PredictionService(PredictionService lenient) {
     this.registry = lenient.registry;
     this.networks = lenient.networks;
-    this.preparers = lenient.preparers;
     this.manifests = lenient.manifests;
     this.testData = lenient.testData;
     this.nanoTime = lenient.nanoTime;
@@ -86,11 +87,11 @@ public final class PredictionService implements Predictor {
   public Prediction predict(String model, Item item) {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
-    ItemPreparer preparer = preparers.of(open.provenance());
+    ItemPreparer preparer = preparerOf(open.provenance());
     preparer.checkKind(item.getClass());
-    EncodedItem encoded = strict ? preparer.encode(item).strictly() : preparer.encode(item);
-    StoredNetworks.Answer answer = networks.predict(open, List.of(encoded.content())).get(0);
-    ItemPrediction prediction = Answers.of(open, "1", encoded, answer, answer.numbers().length);
+    PreparedItem prepared = strict ? preparer.prepare(item).strictly() : preparer.prepare(item);
+    StoredNetworks.Answer answer = networks.predict(open, List.of(prepared.content())).get(0);
+    ItemPrediction prediction = Answers.of(open, "1", prepared, answer, answer.numbers().length);
     if (prediction.error() != null) {
       throw new TrainyardException(ErrorCode.INVALID_ITEM, prediction.error());
     }
@@ -105,9 +106,10 @@ public final class PredictionService implements Predictor {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
-    ItemPreparer preparer = preparers.of(trained);
+    ItemPreparer preparer = preparerOf(trained);
     preparer.checkKind(item.getClass());
-    float[] numbers = networks.networkInputs(open, List.of(preparer.encode(item).content())).get(0);
+    float[] numbers =
+        networks.networkInputs(open, List.of(preparer.prepare(item).content())).get(0);
     List<Split> learned =
         trained.networkCount() > 1
             ? List.of(Split.TRAINING, Split.VALIDATION)
@@ -124,7 +126,7 @@ public final class PredictionService implements Predictor {
         open.file().run().id(),
         open.provenance().labels(),
         open.provenance().itemShape(),
-        preparers.of(open.provenance()).preparation());
+        preparerOf(open.provenance()).preparation());
   }
 
   @Override
@@ -143,49 +145,40 @@ public final class PredictionService implements Predictor {
       throws IOException {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
-    ItemPreparer preparer = preparers.of(open.provenance());
-    List<String> notes =
-        items instanceof Items.Table table
-            ? predictTable(open, preparer, table, top, receiver)
-            : predictListed(open, preparer, (Items.Listed) items, top, receiver);
+    ItemPreparer preparer = preparerOf(open.provenance());
+    PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
+    List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));
+    batch.flush();
+    notes.addAll(batch.notes());
     return open.toList(List.of(), notes, millisecondsSince(start));
   }
 
-  private List<String> predictTable(
-      OpenModel open,
-      ItemPreparer preparer,
-      Items.Table table,
-      int top,
-      PredictionReceiver receiver)
-      throws IOException {
-    if (preparer.preparation() instanceof SeriesPreparation series) {
-      return new SeriesPredictions(networks, open, series, strict).predict(table, top, receiver);
+  /** Returns notes about the items. */
+  private static List<String> read(
+      Items items, ItemPreparer preparer, List<String> classes, ItemSink sink) throws IOException {
+    if (items instanceof Items.Table table) {
+      DatasetFile file = new DatasetFile(table.file().path(), table.file().name());
+      return preparer.read(file, table.scratch(), classes, sink);
     }
-    preparer.checkKind(Item.Row.class);
-    TablePreparation preparation =
-        (TablePreparation) Objects.requireNonNull(preparer.preparation());
-    return new TablePredictions(networks, open, preparation, strict).predict(table, top, receiver);
-  }
-
-  private List<String> predictListed(
-      OpenModel open,
-      ItemPreparer preparer,
-      Items.Listed items,
-      int top,
-      PredictionReceiver receiver)
-      throws IOException {
-    preparer.checkKind(items.kind());
-    ItemReader reader = items.reader();
-    receiver.begin(List.of("item"), open.classes());
-    PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
+    Items.Listed listed = (Items.Listed) items;
+    preparer.checkKind(listed.kind());
+    ItemReader reader = listed.reader();
+    sink.begin(List.of("item"), null);
     for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();
-      batch.add(item.name(), List.of(item.name()), () -> preparer.encode(item.content()));
+      sink.add(item.name(), List.of(item.name()), () -> preparer.prepare(item.content()));
     }
-    batch.flush();
-    List<String> notes = new ArrayList<>(preparer.notes());
-    notes.addAll(batch.notes());
-    return notes;
+    return preparer.notes();
+  }
+
+  private ItemPreparer preparerOf(ModelProvenance model) {
+    ItemShape shape = new ItemShape(model.itemShape());
+    if (shape.size() > MAX_ITEM_SIZE) {
+      throw new TrainyardException(
+          ErrorCode.MODEL_TOO_LARGE,
+          "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");
+    }
+    return DataKinds.of(new ModelPreparations(manifests).of(model)).preparer(shape);
   }
 
   private OpenModel open(String model) {

@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.encoder.Embedding;
@@ -65,7 +66,7 @@ final class TestItemFinder {
       itemsBeforeChunk += chunk.items();
     }
     return new SampleList(
-        model.provenance().datasetId(), ItemSampler.columns(manifest), found, positions);
+        model.provenance().datasetId(), DataKinds.of(manifest).columns(), found, positions);
   }
 
   private void addFrom(Chunk chunk, Inputs inputs, int predicted, List<ItemSample> found)

@@ -25,25 +25,25 @@ class SeriesItemPreparerTest {
           SeriesSource.of(SeriesSource.Form.LONG),
           null);
 
-  private static float[] encode(String item) throws IOException {
+  private static float[] prepare(String item) throws IOException {
     byte[] json = ("{\"item\":" + item + "}").getBytes(UTF_8);
     return new SeriesItemPreparer(TWO_CHANNELS)
-        .encode(JsonItem.of(Json.readStrict(json, ItemRequest.class), json))
+        .prepare(JsonItem.of(Json.readStrict(json, ItemRequest.class), json))
         .content()
         .numbers();
   }
 
   @Test
   void channelsAreListsOrFollowEachOther() throws IOException {
-    assertThat(encode("[[0,2,null,6,8],[1,1,1,1,1]]"))
+    assertThat(prepare("[[0,2,null,6,8],[1,1,1,1,1]]"))
         .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 1, 1, 1, 1, 1, 1, 1, 1, 1)
-        .isEqualTo(encode("[0,2,4,6,8,1,1,1,1,1]"));
+        .isEqualTo(prepare("[0,2,4,6,8,1,1,1,1,1]"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[[0,1],[2,1],[4,1],[6,1],[8,1]]", "[[0,2,4,6,8,1,1,1,1,1]]"})
   void anotherNumberOfListsIsRefused(String item) {
-    assertThatThrownBy(() -> encode(item))
+    assertThatThrownBy(() -> prepare(item))
         .hasMessageStartingWith("This model needs a list of numbers for each channel");
   }
 }

@@ -1,0 +1,105 @@
+package io.trainyard.data;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.kind.DataKind;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.PictureArchiveReader;
+import io.trainyard.data.picture.PictureData;
+import io.trainyard.data.series.RecordingArchiveReader;
+import io.trainyard.data.series.SeriesData;
+import io.trainyard.data.series.TableOrSeriesReader;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.StoredTablePreparation;
+import io.trainyard.data.table.TableData;
+import io.trainyard.data.table.TextArchiveReader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The one list of the kinds of data, and of the readers of their uploads. */
+public final class DataKinds {
+  /**
+   * The first reader that recognises an upload reads it. Recordings come before tables, because
+   * they can be Parquet files, too. Tables come before texts, because .txt files can lie beside
+   * their parts. Pictures come last, because their reader says why an archive holds nothing usable.
+   */
+  private static final List<DataReader> READERS =
+      List.of(
+          new RecordingArchiveReader(),
+          new TableOrSeriesReader(),
+          new TextArchiveReader(),
+          new PictureArchiveReader());
+
+  private DataKinds() {}
+
+  /** Stages an upload; throws INVALID_DATASET if it is rejected as a whole. Blocking. */
+  public static ParsedDataset read(Upload upload) throws IOException {
+    return readerOf(upload).read(upload);
+  }
+
+  static DataReader readerOf(Upload upload) throws IOException {
+    for (DataReader reader : READERS) {
+      if (reader.recognises(upload)) {
+        return reader;
+      }
+    }
+    throw new IllegalStateException("no reader takes what is sent as " + upload.sentAs());
+  }
+
+  /** The kind of a model. */
+  public static DataKind of(Preparation preparation) {
+    return preparation.match(new Kinds(List.of()));
+  }
+
+  /** The kind of a stored dataset. */
+  public static DataKind of(DatasetManifest manifest) {
+    return orPlain(preparationOf(manifest), manifest.itemShape(), manifest.labels())
+        .match(new Kinds(Objects.requireNonNullElse(manifest.features(), List.of())));
+  }
+
+  /** The kind of a dataset that was read. */
+  public static DataKind of(ParsedDataset dataset) {
+    List<Integer> shape = dataset.training().itemShape().dimensions();
+    return orPlain(dataset.preparation(), shape, dataset.balance().names())
+        .match(new Kinds(dataset.features()));
+  }
+
+  /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */
+  public static @Nullable Preparation preparationOf(DatasetManifest manifest) {
+    List<Feature> features = manifest.features();
+    return manifest.preparation() == null && features != null
+        ? StoredTablePreparation.of(features)
+        : manifest.preparation();
+  }
+
+  /** Items without a preparation count as pictures. */
+  public static Preparation orPlain(
+      @Nullable Preparation known, List<Integer> itemShape, List<String> labels) {
+    return known == null ? PicturePreparationFinder.of(null, itemShape, labels) : known;
+  }
+
+  private record Kinds(List<Feature> features) implements Preparation.Cases<DataKind> {
+    @Override
+    public DataKind table(TablePreparation table) {
+      return new TableData(table, features);
+    }
+
+    @Override
+    public DataKind picture(PicturePreparation picture) {
+      return new PictureData(picture);
+    }
+
+    @Override
+    public DataKind series(SeriesPreparation series) {
+      return new SeriesData(series);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.trainyard.data.kind;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.TextSlots;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What depends on the kind of data of one stored dataset or model. {@code DataKinds} lists the
+ * implementations. Immutable.
+ */
+public interface DataKind {
+  /** So many items show what a dataset is like. */
+  int MAX_SAMPLES = 30;
+
+  /** The kind as a manifest names it. */
+  String name();
+
+  /** The room for texts behind the numbers of each item. */
+  default TextSlots textSlots() {
+    return TextSlots.NONE;
+  }
+
+  /** The names of these texts. */
+  default List<String> textColumns() {
+    return List.of();
+  }
+
+  /** The names for the values of samples. */
+  List<String> columns();
+
+  /** The positions of the items that show a dataset. Stored chunks are interleaved already. */
+  default List<Integer> chooseSamples(Chunk chunk, int classes) {
+    return IntStream.range(0, Math.min(MAX_SAMPLES, chunk.items())).boxed().toList();
+  }
+
+  /**
+   * An item for display.
+   *
+   * @param pictureSide the most pixels on each side, if it is shown as a picture
+   */
+  ItemSample sample(String label, StoredItem item, int pictureSide) throws IOException;
+
+  /** The cells of an item by column, as far as its numbers tell them. */
+  default Map<String, String> restoredCells(StoredItem item) {
+    return Map.of();
+  }
+
+  /** What is wrong with the items that a manifest from another cluster describes. */
+  Optional<String> importFault(DatasetManifest manifest);
+
+  /** A new preparer for the items of one request to a model. */
+  ItemPreparer preparer(ItemShape shape);
+}

@@ -1,0 +1,23 @@
+package io.trainyard.data.kind;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the new items of a file in their order. */
+public interface ItemSink {
+  /** The column that has the true labels of the items, with its position among their cells. */
+  record LabelColumn(String name, int index) {}
+
+  /** Converts an item. May throw a TrainyardException about this single item. */
+  @FunctionalInterface
+  interface PendingItem {
+    PreparedItem prepare() throws IOException;
+  }
+
+  /** Called once, before the first item. */
+  void begin(List<String> columns, @Nullable LabelColumn label) throws IOException;
+
+  /** Prepares an item at once. It has an original cell for each column. */
+  void add(String name, List<String> cells, PendingItem item) throws IOException;
+}

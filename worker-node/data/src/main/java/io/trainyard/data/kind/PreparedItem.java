@@ -1,0 +1,25 @@
+package io.trainyard.data.kind;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.item.ItemContent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new item as the dataset of the model would store it.
+ *
+ * @param picture how a picture was converted; null for other items
+ * @param notes about cells that were unreadable or filled
+ */
+public record PreparedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
+  /** Throws INVALID_ITEM if the item has notes. */
+  public PreparedItem strictly() {
+    if (!notes.isEmpty()) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_ITEM, "Refused in strict mode: " + String.join(" ", notes));
+    }
+    return this;
+  }
+}

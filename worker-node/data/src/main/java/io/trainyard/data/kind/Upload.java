@@ -1,0 +1,60 @@
+package io.trainyard.data.kind;
+
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.StagingLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files that are to become a dataset.
+ *
+ * @param folder where the items are staged until the dataset is closed
+ */
+public record Upload(
+    SentAs sentAs,
+    DatasetFile file,
+    Optional<DatasetFile> test,
+    UploadOptions options,
+    Path folder,
+    StagingLimits limits) {
+  private static final String OWN_TEST_SET =
+      "Choose the test items yourself, and add them as the test set.";
+
+  /** What the sender took the file for. */
+  public enum SentAs {
+    TABLE,
+    ARCHIVE
+  }
+
+  /** Which items become test items if the files have no test set. */
+  public HoldOut holdOut() {
+    return HoldOut.of(options);
+  }
+
+  /** Opens empty files for its items, which the caller closes. */
+  public ItemStaging openStaging() throws IOException {
+    return ItemStaging.open(folder, limits, holdOut());
+  }
+
+  public Upload with(UploadOptions other) {
+    return new Upload(sentAs, file, test, other, folder, limits);
+  }
+
+  /** Ignoring these options would give a score that the user takes for an honest one. */
+  public static void refuseTableSplits(UploadOptions options) {
+    if (options.group() != null && !options.group().equals(UploadOptions.NO_GROUP)) {
+      throw DatasetErrors.invalidOption(
+          "group", "Only a table can be split by groups. " + OWN_TEST_SET);
+    }
+    if (options.split() == SplitKind.TIME) {
+      throw DatasetErrors.invalidOption(
+          "split", "Only a table can be split by time. " + OWN_TEST_SET);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.trainyard.data.series;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableDatasetReader;
+import io.trainyard.data.table.file.ParquetParts;
+import io.trainyard.data.table.file.TableText;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads a table, also one in Parquet parts: as recordings if its form is clear, and otherwise as
+ * independent rows.
+ */
+public final class TableOrSeriesReader implements DataReader {
+  @Override
+  public boolean recognises(Upload upload) throws IOException {
+    return upload.sentAs() == Upload.SentAs.TABLE || ParquetParts.areIn(upload.file());
+  }
+
+  @Override
+  public ParsedDataset read(Upload upload) throws IOException {
+    UploadOptions options = upload.options();
+    try (TableText text = TableText.open(upload.file(), upload.folder())) {
+      text.checkLabel(options.label());
+      return TsFile.startsLike(text.head())
+          ? SeriesDatasetReader.read(upload)
+          : read(upload, ProfiledTable.of(text, options.delimiter(), options.header()));
+    }
+  }
+
+  private static ParsedDataset read(Upload upload, ProfiledTable table) throws IOException {
+    UploadOptions options = upload.options();
+    TableHead head = TableHead.of(table, options);
+    if (options.split() != SplitKind.TIME || options.series().as() == null) {
+      SeriesDetection.refuseForecast(head);
+    }
+    if (!isOpen(options)) {
+      return readRows(upload, table);
+    }
+    Reading reading = Reading.of(options, upload.folder(), null, List.of());
+    SeriesDetection detection = new SeriesDetection(head, RoleDetection.find(head, reading));
+    Optional<ParsedDataset> recordings =
+        detection.isPublished() || detection.mayHaveSteps()
+            ? readIfClear(upload, new TableTracks(table, reading), detection.isPublished())
+            : Optional.empty();
+    if (recordings.isPresent()) {
+      return recordings
+          .get()
+          .with(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
+    }
+    return detection.looksWide()
+        ? readRows(upload, table)
+            .with(DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
+        : readRows(upload, table);
+  }
+
+  /** Whether no option says that the rows are independent. */
+  private static boolean isOpen(UploadOptions options) {
+    return options.series().as() == null
+        && options.split() == null
+        && options.textColumns().isEmpty()
+        && options.columnUses().values().stream().allMatch(ColumnUse.LEFT_OUT::equals);
+  }
+
+  private static Optional<ParsedDataset> readIfClear(
+      Upload upload, TableTracks tracks, boolean clear) throws IOException {
+    Survey survey = new Survey(upload.options());
+    Survey.Plan plan;
+    try {
+      tracks.read(survey);
+      plan = survey.plan(upload.file().name());
+    } catch (TrainyardException e) {
+      // What cannot be recordings is a table, whose reader names the faults of the file.
+      return Optional.empty();
+    }
+    if (!clear && !SeriesDetection.isClear(plan)) {
+      return Optional.empty();
+    }
+    Reading tested = Reading.of(upload.options(), upload.folder(), null, survey.classes()).tested();
+    return Optional.of(
+        SeriesDatasetReader.stage(tracks, plan, upload.test(), tested, upload.openStaging()));
+  }
+
+  private static ParsedDataset readRows(Upload upload, ProfiledTable table) throws IOException {
+    return TableDatasetReader.read(
+        table, upload.test(), upload.options(), upload.folder(), upload.limits(), upload.holdOut());
+  }
+}
