@@ -1,11 +1,12 @@
 package io.trainyard.data.item;
 
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TextColumn;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The texts behind the numbers of an item. Each has a slot of a fixed size with its UTF-8, followed
@@ -24,9 +25,11 @@ public record TextSlots(List<Integer> widths) {
     }
   }
 
-  /** The slots of a table's items. */
-  public static TextSlots of(TablePreparation table) {
-    return new TextSlots(table.texts().stream().map(TextColumn::bytes).toList());
+  /** The slots of a dataset's items. */
+  public static TextSlots of(@Nullable Preparation preparation) {
+    return preparation == null
+        ? NONE
+        : new TextSlots(preparation.texts().stream().map(TextColumn::bytes).toList());
   }
 
   /** The size of all slots together. */

@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.TextSlots;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +20,6 @@ public interface DataKind {
 
   /** The kind as a manifest names it. */
   String name();
-
-  /** The room for texts behind the numbers of each item. */
-  default TextSlots textSlots() {
-    return TextSlots.NONE;
-  }
-
-  /** The names of these texts. */
-  default List<String> textColumns() {
-    return List.of();
-  }
 
   /** The names for the values of samples. */
   List<String> columns();

@@ -5,9 +5,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.StoredItem;
@@ -26,16 +24,6 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
   @Override
   public String name() {
     return DatasetManifest.TABULAR_CLASSIFICATION;
-  }
-
-  @Override
-  public TextSlots textSlots() {
-    return TextSlots.of(table);
-  }
-
-  @Override
-  public List<String> textColumns() {
-    return table.texts().stream().map(TextColumn::name).toList();
   }
 
   @Override

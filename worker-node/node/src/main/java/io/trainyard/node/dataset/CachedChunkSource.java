@@ -3,13 +3,13 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.CachedBlob;
 import io.trainyard.node.store.Checksums;
@@ -48,7 +48,7 @@ final class CachedChunkSource implements ChunkSource {
     return new ChunkCodec(
         new ItemShape(manifest.itemShape()),
         manifest.numberFormat(),
-        DataKinds.of(manifest).textSlots(),
+        TextSlots.of(manifest.preparation()),
         LabelCodec.of(manifest));
   }
 

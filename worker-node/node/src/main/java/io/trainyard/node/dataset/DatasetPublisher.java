@@ -4,10 +4,10 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.DataKinds;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Publishes stored chunks as a dataset: writes the manifest and then the row in the table.
@@ -157,7 +158,10 @@ final class DatasetPublisher {
         manifest.kind(),
         details.classItems(),
         List.of(),
-        DataKinds.of(manifest).textColumns(),
+        Stream.ofNullable(manifest.preparation())
+            .flatMap(one -> one.texts().stream())
+            .map(TextColumn::name)
+            .toList(),
         NumberLabel.of(manifest.preparation()));
   }
 }

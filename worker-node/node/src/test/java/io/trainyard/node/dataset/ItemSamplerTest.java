@@ -39,7 +39,7 @@ class ItemSamplerTest {
     ByteBuffer raw =
         ByteBuffer.allocate(6).putShort((short) 0).putFloat(feature.standardised(value));
 
-    assertThat(samples(oldTable, raw)).containsExactly(ItemSample.row("a", List.of(shown)));
+    assertThat(samples(oldTable, raw.array())).containsExactly(ItemSample.row("a", List.of(shown)));
   }
 
   @Test
@@ -55,13 +55,12 @@ class ItemSamplerTest {
     ByteBuffer raw = ByteBuffer.allocate(22).putShort((short) 0).putFloat(0.5f);
     TextSlots.of(table).write(List.of("Zu spät"), raw);
 
-    assertThat(samples(manifest(table.features(), table), raw))
+    assertThat(samples(manifest(table.features(), table), raw.array()))
         .containsExactly(new ItemSample("a", null, List.of("7"), Map.of("review", "Zu spät")));
   }
 
-  private static List<ItemSample> samples(DatasetManifest manifest, ByteBuffer raw)
-      throws IOException {
-    return ItemSampler.pick(CachedChunkSource.codecOf(manifest).unpack(raw.array()), manifest);
+  private static List<ItemSample> samples(DatasetManifest manifest, byte[] raw) throws IOException {
+    return ItemSampler.pick(CachedChunkSource.codecOf(manifest).unpack(raw), manifest);
   }
 
   private static DatasetManifest manifest(
