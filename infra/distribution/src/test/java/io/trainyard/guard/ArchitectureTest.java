@@ -1,5 +1,6 @@
 package io.trainyard.guard;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -187,6 +188,12 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule nothingUsesJavaDeserialization =
       noClasses().should().dependOnClassesThat().areAssignableTo(ObjectInputStream.class);
+
+  @ArchTest
+  static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
+    assertThat(KindRule.filesThatTestTheKind(all))
+        .containsExactly("DataKinds", "KindViews", "ModelInputs", "ModelKinds", "PicturePreparationFinder");
+  }
 
   @ArchTest static final ArchRule nothingSleeps = SleepRule.RULE;
 }

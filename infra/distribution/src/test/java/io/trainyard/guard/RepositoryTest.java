@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Limits the folders in the root and the length of source files. */
 class RepositoryTest {
-  private static final int MAX_LINES = 500;
+  private static final int MAX_LINES = 400;
   private static final Path ROOT = root();
 
   /** A class name in a string, with which a program starts another one. */
