@@ -1,10 +1,10 @@
 package io.trainyard.guard;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -192,7 +192,8 @@ class ArchitectureTest {
   @ArchTest
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
-        .containsExactly("DataKinds", "KindViews", "ModelInputs", "ModelKinds", "PicturePreparationFinder");
+        .containsExactly(
+            "DataKinds", "KindViews", "ModelInputs", "ModelKinds", "PicturePreparationFinder");
   }
 
   @ArchTest static final ArchRule nothingSleeps = SleepRule.RULE;

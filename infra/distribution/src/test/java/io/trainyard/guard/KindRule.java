@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the code that asks which kind of data it has, and that a new kind must therefore change. */
+/**
+ * Finds the code that asks which kind of data it has, and that a new kind must therefore change.
+ */
 final class KindRule {
   /** A kind may recognise its own data. */
   private static final Pattern PACKAGE_OF_A_KIND =
-      Pattern.compile("io\\.trainyard\\.(data|engine|desktop\\.kind)\\.(table|picture|series|recording)\\b.*");
+      Pattern.compile(
+          "io\\.trainyard\\.(data|engine|desktop\\.kind)\\.(table|picture|series|recording)\\b.*");
 
   private KindRule() {}
 

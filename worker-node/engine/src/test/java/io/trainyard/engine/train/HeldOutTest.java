@@ -47,6 +47,7 @@ class HeldOutTest {
   }
 
   private static boolean isRight(HeldOutAnswer item) {
-    return IntStream.range(0, 3).allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()]);
+    return IntStream.range(0, 3)
+        .allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()]);
   }
 }
