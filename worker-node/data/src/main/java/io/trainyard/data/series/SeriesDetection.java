@@ -48,9 +48,7 @@ record SeriesDetection(TableHead head, ColumnRoles roles) {
           && !RoleNames.isLabel(number.name())
           && head.distinct(number) > FEW_NUMBERS) {
         throw DatasetErrors.invalidFile(
-                "%s has times and one number, %s: predicting its next values is a forecast, which Trainyard does not do yet."
-                    .formatted(head.table().text().name(), number.name()))
-            .withReason(ReasonCode.FORECAST, head.table().text().name(), number.name());
+            ReasonCode.FORECAST, head.table().text().name(), number.name());
       }
     }
   }

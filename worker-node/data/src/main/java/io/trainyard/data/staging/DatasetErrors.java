@@ -2,6 +2,7 @@ package io.trainyard.data.staging;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
@@ -23,10 +24,19 @@ public final class DatasetErrors {
     return new TrainyardException(ErrorCode.INVALID_DATASET, sentence, cause);
   }
 
-  /** The bytes of a file, or of a part of it, cannot be unpacked or decoded. */
-  public static TrainyardException damagedFile(String file, Throwable cause) {
-    return invalidFile(file + " is damaged or cut off.", cause)
-        .withReason(ReasonCode.FILE_DAMAGED, file);
+  /** The file is invalid; the catalogue has the sentence for the code. */
+  public static TrainyardException invalidFile(ReasonCode code, Object... values) {
+    return invalidFile(CodedReason.of(code, values).sentence()).withReason(code, values);
+  }
+
+  public static TrainyardException damagedFile(String name, Throwable cause) {
+    CodedReason reason = CodedReason.of(ReasonCode.FILE_DAMAGED, name);
+    return invalidFile(reason.sentence(), cause).withReason(ReasonCode.FILE_DAMAGED, name);
+  }
+
+  /** An upload option does not fit the file; the catalogue has the sentence for the code. */
+  public static TrainyardException invalidOption(String field, ReasonCode code, Object... values) {
+    return invalidOption(field, CodedReason.of(code, values).sentence()).withReason(code, values);
   }
 
   /** An upload option does not fit the file. */

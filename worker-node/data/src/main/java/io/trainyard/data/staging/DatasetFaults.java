@@ -2,6 +2,7 @@ package io.trainyard.data.staging;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.text.StoredSentence;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +44,12 @@ public final class DatasetFaults {
   private static DatasetFault withCount(Entry entry) {
     DatasetFault fault = entry.first();
     long others = entry.count() - 1;
-    String items = fault.line() == null ? "file" : "line";
-    return others == 0
-        ? fault
-        : new DatasetFault(
-            fault.file(),
-            fault.line(),
-            fault.column(),
-            "%s, like %d other %s%s".formatted(fault.why(), others, items, others == 1 ? "" : "s"));
+    if (others == 0) {
+      return fault;
+    }
+    String key =
+        "fault.like." + (fault.line() == null ? "file" : "line") + (others == 1 ? "" : "s");
+    String why = new StoredSentence(key).fill(fault.why(), others);
+    return new DatasetFault(fault.file(), fault.line(), fault.column(), why);
   }
 }

@@ -341,9 +341,7 @@ final class ClassColumn {
   }
 
   private static TrainyardException withoutClasses(TableColumn column) {
-    return DatasetErrors.invalidOption(
-            "label", "Column " + column.name() + " has no values, so no row has a class.")
-        .withReason(ReasonCode.CLASSES_EMPTY, column.name());
+    return DatasetErrors.invalidOption("label", ReasonCode.CLASSES_EMPTY, column.name());
   }
 
   static boolean isQuantity(TableColumn column) {

@@ -109,8 +109,7 @@ public final class DataRows implements Closeable {
     }
     if (parser.endedInQuotes()) {
       throw DatasetErrors.invalidFile(
-              "%s line %d has a quote that is never closed.".formatted(text.name(), row.line()))
-          .withReason(ReasonCode.OPEN_QUOTE, text.name(), Long.toString(row.line()));
+          ReasonCode.OPEN_QUOTE, text.name(), Long.toString(row.line()));
     }
     return false;
   }

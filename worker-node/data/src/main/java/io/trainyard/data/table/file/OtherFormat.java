@@ -71,9 +71,7 @@ enum OtherFormat {
   }
 
   static RuntimeException refusal(String name, String words) {
-    return DatasetErrors.invalidFile(
-            name + " is " + words + ", not a table. Save the table as CSV or as an .xlsx workbook.")
-        .withReason(ReasonCode.NO_TABLE, name, words);
+    return DatasetErrors.invalidFile(ReasonCode.NO_TABLE, name, words);
   }
 
   private static @Nullable OtherFormat find(byte[] head) {

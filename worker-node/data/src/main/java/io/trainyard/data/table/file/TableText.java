@@ -80,11 +80,7 @@ public final class TableText implements Closeable {
   public void checkLabel(@Nullable String label) {
     if (label != null && file.unreadColumns().stream().anyMatch(label.strip()::equalsIgnoreCase)) {
       String column = Words.printable(label.strip());
-      throw DatasetErrors.invalidOption(
-              "label",
-              "Column %s has lists, maps or binary data, so it cannot be the label. Save it with one class or number in each row."
-                  .formatted(column))
-          .withReason(ReasonCode.LABEL_UNREAD, column);
+      throw DatasetErrors.invalidOption("label", ReasonCode.LABEL_UNREAD, column);
     }
   }
 
@@ -124,8 +120,7 @@ public final class TableText implements Closeable {
     if (head == null) {
       head = readHead();
       if (head.isBlank()) {
-        throw DatasetErrors.invalidFile(name + " is empty.")
-            .withReason(ReasonCode.FILE_EMPTY, name);
+        throw DatasetErrors.invalidFile(ReasonCode.FILE_EMPTY, name);
       }
     }
     return head;

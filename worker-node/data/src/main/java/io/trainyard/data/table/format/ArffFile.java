@@ -141,9 +141,7 @@ public final class ArffFile {
       cells = cells.isEmpty() || byBlanks.size() == columns.size() ? byBlanks : cells;
     }
     if (cells.isEmpty()) {
-      throw DatasetErrors.invalidFile(
-              "%s line %d has a quote that is never closed.".formatted(name, lineNumber))
-          .withReason(ReasonCode.OPEN_QUOTE, name, Long.toString(lineNumber));
+      throw DatasetErrors.invalidFile(ReasonCode.OPEN_QUOTE, name, Long.toString(lineNumber));
     }
     return cells;
   }

@@ -125,10 +125,7 @@ public final class ParquetTable {
 
   /** The refusal of a table whose log says which of its files count. */
   public static TrainyardException versioned(String name, String format) {
-    return DatasetErrors.invalidFile(
-            "%s is a table of %s, whose files can hold deleted and outdated rows. Export it as plain Parquet or CSV."
-                .formatted(name, format))
-        .withReason(ReasonCode.VERSIONED_TABLE, name, format);
+    return DatasetErrors.invalidFile(ReasonCode.VERSIONED_TABLE, name, format);
   }
 
   /** The columns with lists, maps or binary data. */
