@@ -264,6 +264,12 @@ public enum ReasonCode {
   COLUMNS_MISSING,
   /** The table has no such column (column). */
   UNKNOWN_COLUMN,
+  /** No sensor of the recordings has the column that is to be the label (column). */
+  UNKNOWN_SENSOR_COLUMN,
+  /** The recordings have no such sensors or channels (their names). */
+  UNKNOWN_SENSOR,
+  /** Each class has only one folder of sensors, so none is left for the test (file). */
+  ONE_RECORDING_PER_CLASS,
   /** No column of the table has to be the one with the classes. */
   CLASSES_UNCLEAR,
   /** The column for the classes has no values (column). */

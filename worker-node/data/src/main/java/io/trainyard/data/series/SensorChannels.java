@@ -3,6 +3,7 @@ package io.trainyard.data.series;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
@@ -96,8 +97,7 @@ final class SensorChannels {
   void report(TrackSink sink) {
     if (reading.sensors().isEmpty() && !notFound.isEmpty()) {
       throw DatasetErrors.invalidOption(
-          "columnUses",
-          "No sensor or channel is called %s.".formatted(Words.some(List.copyOf(notFound), NAMED)));
+          "columnUses", ReasonCode.UNKNOWN_SENSOR, Words.some(List.copyOf(notFound), NAMED));
     }
     if (!unusedFiles.isEmpty()) {
       sink.note(

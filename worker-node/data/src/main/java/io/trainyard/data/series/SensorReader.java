@@ -143,7 +143,7 @@ final class SensorReader implements SensorArchive.Visitor {
     String label = reading.options().label();
     if (label != null && !labelFound) {
       throw DatasetErrors.invalidOption(
-          "label", "No sensor has a column called %s.".formatted(Words.printable(label)));
+          "label", ReasonCode.UNKNOWN_SENSOR_COLUMN, Words.printable(label));
     }
     if (nameUsed && reading.classes().isEmpty()) {
       sink.note(ImportNote.CLASSES_FROM_RECORDINGS.sentence());

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.contract.dataset.SeriesSource.Windows;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
@@ -171,10 +172,7 @@ final class Survey implements TrackSink {
             || source.form() == Form.LOG
             || (RARE * changing > tracks && (changing > 1 || tracks < FEW_TRACKS));
     if (!log && numbers.isEmpty() && source.sensors() != null && tracks == stepsOfLabel.size()) {
-      throw DatasetErrors.invalidOption(
-          "window",
-          "%s has only one recording of each class. Cut them into windows (--window), or put the folders of several recordings into a folder for each class."
-              .formatted(file));
+      throw DatasetErrors.invalidOption("window", ReasonCode.ONE_RECORDING_PER_CLASS, file);
     }
     Windows windows = log ? windows(file, numbers.isPresent(), run, limit) : null;
     return new Plan(
