@@ -63,7 +63,7 @@ public final class CassandraCheck {
       sentences.add(describeMissingCopies(summary.underReplicated(), state.isComplete()));
     }
     if (summary.lost() > 0) {
-      sentences.add(describeLostBlobs(summary));
+      sentences.add(lostData(summary).sentence());
     }
     return String.join(" ", sentences);
   }
@@ -84,8 +84,7 @@ public final class CassandraCheck {
       reasons.add(CodedReason.of(ReasonCode.COPIES_MISSING, summary.underReplicated()));
     }
     if (summary.lost() > 0) {
-      String lost = Words.first(summary.descriptions(), summary.lost());
-      reasons.add(CodedReason.of(ReasonCode.DATA_LOST, lost));
+      reasons.add(lostData(summary));
     }
     return reasons;
   }
@@ -109,9 +108,8 @@ public final class CassandraCheck {
         + (allNodesUp ? " one copy; the missing copies are being made." : " one copy.");
   }
 
-  private static String describeLostBlobs(Summary summary) {
-    return ("No intact copy of %s is left. Store the dataset again; a run takes an older"
-            + " checkpoint.")
-        .formatted(Words.first(summary.descriptions(), summary.lost()));
+  private static CodedReason lostData(Summary summary) {
+    return CodedReason.of(
+        ReasonCode.DATA_LOST, Words.first(summary.descriptions(), summary.lost()));
   }
 }

@@ -119,10 +119,8 @@ public final class HealthChecks {
             String why = "No worker sends heartbeats. " + impact;
             return degraded(name, why, reasons(ReasonCode.WORKERS_DOWN));
           } else if (workers > served) {
-            return degraded(
-                name,
-                "Only " + served + " of " + workers + " workers can get runs at the same time.",
-                reasons(ReasonCode.WORKERS_WITHOUT_TASKS, served, workers));
+            CodedReason why = CodedReason.of(ReasonCode.WORKERS_WITHOUT_TASKS, served, workers);
+            return degraded(name, why.sentence(), List.of(why));
           }
           return result(name, Health.State.UP, null, null);
         });

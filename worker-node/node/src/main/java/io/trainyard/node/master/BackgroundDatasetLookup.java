@@ -59,7 +59,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
     Answer pending =
         known != null && known.answer() instanceof Answer.Ready
             ? new Answer.Confirming()
-            : pending("waits for dataset " + ref + " to be found", ReasonCode.DATASET_LOOKUP, ref);
+            : new Answer.Pending(StateExplanation.of(ReasonCode.DATASET_LOOKUP, ref));
     remember(ref, pending);
     background.execute(() -> lookUpNow(ref));
     return pending;

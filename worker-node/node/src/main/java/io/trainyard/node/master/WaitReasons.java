@@ -3,7 +3,6 @@ package io.trainyard.node.master;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -82,14 +81,9 @@ public final class WaitReasons {
   private StateExplanation explainSlots(Run run, RunRegistry registry) {
     long live = workers.all().stream().filter(workers::isUp).count();
     if (live == 0) {
-      return new StateExplanation(
-          "waits for a worker: none is running", CodedReason.of(ReasonCode.NO_WORKER));
+      return StateExplanation.of(ReasonCode.NO_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);
-    int ahead = registry.countAhead(run);
-    String position = ahead == 0 ? "next in the queue" : ahead + " before it in the queue";
-    return new StateExplanation(
-        PlainRunReasons.QUEUED + " (" + busy + " of " + live + " busy, " + position + ")",
-        CodedReason.of(ReasonCode.NO_FREE_WORKER, busy, live, ahead));
+    return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));
   }
 }

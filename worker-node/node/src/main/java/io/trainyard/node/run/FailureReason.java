@@ -32,13 +32,12 @@ public final class FailureReason {
 
   /** Too many attempts in a row have failed. */
   static RunError noProgress(int attempts, String lastCode, String lastReason) {
+    CodedReason last = CodedReason.of(ReasonCode.NO_PROGRESS, attempts, lastReason);
     return new RunError(
         EndReasons.POISON,
-        "failed in " + attempts + " attempts without progress, last because: " + lastReason,
+        last.sentence(),
         null,
-        LOST.contains(lastCode)
-            ? CodedReason.of(ReasonCode.WORKERS_LOST, attempts)
-            : CodedReason.of(ReasonCode.NO_PROGRESS, attempts, lastReason));
+        LOST.contains(lastCode) ? CodedReason.of(ReasonCode.WORKERS_LOST, attempts) : last);
   }
 
   /** The reason for other languages; null if only the sentence explains it. */

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.journal.JournalEvent.ClaimExpired;
@@ -118,7 +119,7 @@ public final class JournalReducer {
     return context.entered(
         run.with(run.attempts().plus(attempt)).withDataset(opened.datasetId()),
         open,
-        "is being offered to " + opened.worker());
+        StateExplanation.of(ReasonCode.OFFERED, opened.worker()).sentence());
   }
 
   /** R3: the journal's order decides. The first claim of an open attempt wins. */

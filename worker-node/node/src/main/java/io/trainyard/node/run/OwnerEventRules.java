@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
 import io.trainyard.contract.journal.JournalEvent.Failed;
 import io.trainyard.contract.journal.JournalEvent.OwnerEvent;
@@ -43,7 +44,11 @@ final class OwnerEventRules {
         run.withLastAttempt(context.lastAttempt().started(event, context.appendedAt()))
             .with(run.checkpoints().resumedFrom(event.resumedFrom()));
     return switch (next.intent()) {
-      case RUN -> context.entered(started, next, "runs on " + owned.owner().workerId());
+      case RUN ->
+          context.entered(
+              started,
+              next,
+              StateExplanation.of(ReasonCode.RUNNING, owned.owner().workerId()).sentence());
       case CANCEL -> context.entered(started, next, run.reason());
       case PAUSE -> context.counted(started.replacePhase(next, run.reason()));
     };

@@ -64,7 +64,8 @@ final class RequestRules {
         sentence == null ? null : StateExplanation.ofCancelled(sentence, request.codedReason());
     if (context.run().phase() instanceof RunPhase.Owned owned) {
       RunPhase next = owned.with(Intent.CANCEL, why);
-      return context.counted(withPhase(context, next, "is being cancelled"));
+      return context.counted(
+          withPhase(context, next, StateExplanation.of(ReasonCode.CANCELLING).sentence()));
     }
     return context.cancelled(closeOpenAttempt(context, Attempt.Outcome.CANCELLED), why);
   }
@@ -87,7 +88,11 @@ final class RequestRules {
       }
       return owned.intent() == Intent.PAUSE && why != null
           ? context.rejected("it is being paused already")
-          : context.counted(withPhase(context, owned.with(Intent.PAUSE, why), "is being paused"));
+          : context.counted(
+              withPhase(
+                  context,
+                  owned.with(Intent.PAUSE, why),
+                  StateExplanation.of(ReasonCode.PAUSING).sentence()));
     }
     return context.paused(closeOpenAttempt(context, Attempt.Outcome.PAUSED), why);
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,8 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
    * @param why the reason of its search; null if users paused it
    */
   Transition paused(Run next, @Nullable StateExplanation why) {
-    String reason = why == null ? "is paused until somebody resumes it" : why.sentence();
+    String reason =
+        why == null ? StateExplanation.of(ReasonCode.PAUSED).sentence() : why.sentence();
     return entered(next, new RunPhase.Paused(why), reason);
   }
 

@@ -2,7 +2,6 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.PlainRunReasons;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param coded the same for other languages; null if only the sentence explains it
  */
 public record StateExplanation(String sentence, @Nullable CodedReason coded) {
-  static final StateExplanation CANCELLED_BY_USER =
-      new StateExplanation(PlainRunReasons.CANCELLED, CodedReason.of(ReasonCode.CANCELLED));
+  static final StateExplanation CANCELLED_BY_USER = of(ReasonCode.CANCELLED);
+
+  /** With the sentence that the catalogue has for the code. */
+  public static StateExplanation of(ReasonCode code, Object... values) {
+    CodedReason coded = CodedReason.of(code, values);
+    return new StateExplanation(coded.sentence(), coded);
+  }
 
   /** What the registry knows. It does not know why a queued run waits. */
   public static StateExplanation of(Run run) {

@@ -9,7 +9,9 @@ import java.util.Locale;
 
 /** Why a search has ended one of its trials. The journal gets the sentence and the code. */
 public sealed interface TrialEndReason {
-  String sentence();
+  default String sentence() {
+    return coded().sentence();
+  }
 
   /** The same for other languages. */
   CodedReason coded();
@@ -46,21 +48,13 @@ public sealed interface TrialEndReason {
 
   /** The search has ended before the trial. */
   enum Cancelled implements TrialEndReason {
-    WITH_SEARCH("was cancelled with its search", ReasonCode.CANCELLED_WITH_SEARCH),
-    TIME_UP(
-        "was cancelled because the time of its search is used up", ReasonCode.SEARCH_TIME_USED_UP);
+    WITH_SEARCH(ReasonCode.CANCELLED_WITH_SEARCH),
+    TIME_UP(ReasonCode.SEARCH_TIME_USED_UP);
 
-    private final String sentence;
     private final ReasonCode code;
 
-    Cancelled(String sentence, ReasonCode code) {
-      this.sentence = sentence;
+    Cancelled(ReasonCode code) {
       this.code = code;
-    }
-
-    @Override
-    public String sentence() {
-      return sentence;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,6 +70,14 @@ class SentencesTest {
     assertThat(Sentences.PLAIN.get("note.READ_AS_RECORDINGS"))
         .endsWith("over time (--as table treats each row alone).");
     assertThat(ENGLISH.get("note.READ_AS_RECORDINGS")).endsWith("over time.");
+  }
+
+  @Test
+  void keepsTheReasonsThatClientsRecogniseByTheirText() {
+    assertThat(Sentences.PLAIN.get("reason.NO_FREE_WORKER", 1, 1, 0))
+        .startsWith(PlainRunReasons.QUEUED + " (");
+    assertThat(Sentences.PLAIN.get("reason.SUCCEEDED")).isEqualTo(PlainRunReasons.SUCCEEDED);
+    assertThat(Sentences.PLAIN.get("reason.CANCELLED")).isEqualTo(PlainRunReasons.CANCELLED);
   }
 
   @Test
