@@ -3,6 +3,7 @@ package io.trainyard.data.item;
 import io.trainyard.contract.dataset.NumberFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.PrimitiveIterator;
 
 /**
@@ -113,9 +114,9 @@ public final class ChunkCodec {
 
   private void checkLabel(Chunk chunk, int item) {
     for (int i = 0; i < labels.values(); i++) {
-      double value = chunk.labelValue(item, i);
-      if (!labels.allows(value)) {
-        throw new CorruptChunkException("item " + item + " has the impossible label " + value);
+      Optional<String> fault = labels.fault(chunk.labelValue(item, i));
+      if (fault.isPresent()) {
+        throw new CorruptChunkException("item " + item + " has " + fault.get());
       }
     }
   }

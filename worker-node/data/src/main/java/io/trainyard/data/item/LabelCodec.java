@@ -3,6 +3,7 @@ package io.trainyard.data.item;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * The bytes of a label in a chunk. Everywhere else, a label is its values: the index of a class, or
@@ -30,8 +31,8 @@ public sealed interface LabelCodec {
   /** One value of the label that starts at this position of a chunk. */
   double read(ByteBuffer chunk, int position, int value);
 
-  /** Whether a label can have this value. */
-  boolean allows(double value);
+  /** Describes a value that no label can have; empty for all others. */
+  Optional<String> fault(double value);
 
   /** The class of a label with this first value; numbers count as one class. */
   default int classOf(double value) {
@@ -56,8 +57,10 @@ public sealed interface LabelCodec {
     }
 
     @Override
-    public boolean allows(double value) {
-      return value < classes;
+    public Optional<String> fault(double value) {
+      return value < classes
+          ? Optional.empty()
+          : Optional.of("label " + classOf(value) + " of " + classes + " classes");
     }
 
     @Override
@@ -92,8 +95,10 @@ public sealed interface LabelCodec {
     }
 
     @Override
-    public boolean allows(double value) {
-      return Math.abs(value) <= NumberLabel.MAX_VALUE;
+    public Optional<String> fault(double value) {
+      return Math.abs(value) <= NumberLabel.MAX_VALUE
+          ? Optional.empty()
+          : Optional.of("the impossible label " + value);
     }
   }
 
@@ -115,8 +120,8 @@ public sealed interface LabelCodec {
     }
 
     @Override
-    public boolean allows(double value) {
-      return true;
+    public Optional<String> fault(double value) {
+      return Optional.empty();
     }
   }
 }
