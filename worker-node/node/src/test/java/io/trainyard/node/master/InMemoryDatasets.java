@@ -118,6 +118,20 @@ public final class InMemoryDatasets implements Datasets {
           none,
           new PicturePreparation(PicturePreparation.Fit.PAD, null, numberLabel));
     }
+    if (DatasetManifest.TABULAR_CLASSIFICATION.equals(kind)) {
+      return new DatasetManifest(
+          DatasetManifest.TABULAR_CLASSIFICATION,
+          itemShape,
+          classes,
+          List.of(),
+          false,
+          null,
+          null,
+          none,
+          none,
+          none,
+          null);
+    }
     return DatasetManifest.ofPictures(itemShape, List.of(), false, none, none, none);
   }
 
