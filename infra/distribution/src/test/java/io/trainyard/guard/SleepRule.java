@@ -23,6 +23,9 @@ final class SleepRule {
           TimeUnit.class, Set.of("sleep", "timedWait"),
           LockSupport.class, Set.of("parkNanos", "parkUntil"));
 
+  /** It spins for a condition, because waking a thread takes too long within a training step. */
+  private static final String MAY_SPIN = "io.trainyard.data.threads.Pool";
+
   static final ArchRule RULE =
       noClasses()
           .should()
@@ -32,6 +35,9 @@ final class SleepRule {
 
   private static boolean sleeps(JavaAccess<?> access) {
     AccessTarget target = access.getTarget();
+    if (access.getOriginOwner().getName().equals(MAY_SPIN)) {
+      return false;
+    }
     return SLEEPS.entrySet().stream()
             .anyMatch(
                 sleep ->

@@ -1,0 +1,131 @@
+package io.trainyard.data.threads;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * Spreads pieces of work over the free cores. The calling thread takes pieces, too, so calls may be
+ * nested and never wait for a free thread. Results must not depend on which thread does a piece.
+ *
+ * <p>If a piece throws, no further one starts, and the call throws the same exception or error as
+ * soon as the running ones have ended.
+ */
+public final class ComputeThreads implements AutoCloseable {
+  private static volatile ComputeThreads shared =
+      new ComputeThreads(Runtime.getRuntime().availableProcessors());
+
+  private final int limit;
+  private final CoreBudget budget;
+  private final Pool pool;
+
+  /** A piece that may take seconds. */
+  @FunctionalInterface
+  public interface Task<T> {
+    /**
+     * Returns the result, or empty after it has seen the stop.
+     *
+     * @param stopped also true after another piece has failed
+     */
+    Optional<T> run(int index, BooleanSupplier stopped) throws IOException;
+  }
+
+  /** A piece that cannot be stopped. */
+  @FunctionalInterface
+  public interface Piece<T> {
+    T run(int index) throws IOException;
+  }
+
+  /** Threads that have the computer to themselves. They start when they are first needed. */
+  public ComputeThreads(int limit) {
+    this(limit, new CoreBudget(limit, null));
+  }
+
+  private ComputeThreads(int limit, CoreBudget budget) {
+    this.limit = limit;
+    this.budget = budget;
+    this.pool = new Pool(limit, budget);
+  }
+
+  /** Threads that share the limit with all processes that name the same file. */
+  public static ComputeThreads sharing(int limit, Path file) throws IOException {
+    return new ComputeThreads(limit, new CoreBudget(limit, UsageFile.open(file)));
+  }
+
+  /** Those of this process. They are global, because its cores are. */
+  public static ComputeThreads shared() {
+    return shared;
+  }
+
+  /** Makes these the threads of the process, and returns the earlier ones. */
+  public ComputeThreads install() {
+    ComputeThreads before = shared;
+    shared = this;
+    return before;
+  }
+
+  /** The most threads that compute at a time. */
+  public int limit() {
+    return limit;
+  }
+
+  /** The part of the limit that the other processes of the computer leave to this one just now. */
+  public int allowed() {
+    return budget.allowed();
+  }
+
+  /** How many threads would work on a call now, with the calling one. */
+  public int free() {
+    return budget.free();
+  }
+
+  /** For pieces of microseconds to milliseconds. */
+  public void forEach(int pieces, IntConsumer piece) {
+    pool.run(new Job(pieces, pieces, piece), () -> {});
+  }
+
+  /** Returns the results in the order of the pieces. */
+  public <T> List<T> map(int pieces, Piece<T> piece) throws IOException {
+    return map(pieces, pieces, () -> false, (index, stopped) -> Optional.of(piece.run(index)))
+        .orElseThrow();
+  }
+
+  /**
+   * Returns the results in the order of the pieces; empty if one was stopped.
+   *
+   * @param atOnce the most pieces that run at a time, for example because of their memory
+   * @param stopped only the calling thread asks it: whenever its own piece does, and many times a
+   *     second while it waits. It may throw
+   */
+  public <T> Optional<List<T>> map(int pieces, int atOnce, BooleanSupplier stopped, Task<T> task)
+      throws IOException {
+    AtomicReferenceArray<T> results = new AtomicReferenceArray<>(pieces);
+    StopRelay relay = new StopRelay(stopped);
+    IntConsumer piece = index -> relay.run(index, task).ifPresent(r -> results.set(index, r));
+    try {
+      pool.run(new Job(pieces, atOnce, piece), relay::ask);
+    } catch (StopRelay.PieceIoException e) {
+      throw e.getCause();
+    }
+    return IntStream.range(0, pieces).anyMatch(index -> results.get(index) == null)
+        ? Optional.empty()
+        : Optional.of(IntStream.range(0, pieces).mapToObj(results::get).toList());
+  }
+
+  /** Later calls run on the calling thread alone. */
+  @Override
+  public void close() {
+    pool.close();
+    try {
+      budget.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

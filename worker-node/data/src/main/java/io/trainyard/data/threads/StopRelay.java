@@ -1,0 +1,60 @@
+package io.trainyard.data.threads;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Passes a stop signal that only its creator's thread may ask on to pieces on other threads. */
+final class StopRelay implements BooleanSupplier {
+  private final Thread owner = Thread.currentThread();
+  private final BooleanSupplier signal;
+  private volatile boolean stopped;
+
+  /** Carries the exception of a piece to the caller, which unwraps it. */
+  static final class PieceIoException extends UncheckedIOException {
+    PieceIoException(IOException cause) {
+      super(cause);
+    }
+  }
+
+  StopRelay(BooleanSupplier signal) {
+    this.signal = signal;
+  }
+
+  @Override
+  public boolean getAsBoolean() {
+    if (Thread.currentThread().equals(owner)) {
+      ask();
+    }
+    return stopped;
+  }
+
+  void ask() {
+    boolean goesOn = false;
+    try {
+      goesOn = !stopped && !signal.getAsBoolean();
+    } finally {
+      stopUnless(goesOn);
+    }
+  }
+
+  /** Runs a piece unless the work has stopped. One that ends without a result stops the others. */
+  <T> Optional<T> run(int index, ComputeThreads.Task<T> task) {
+    Optional<T> result = Optional.empty();
+    try {
+      result = stopped ? result : task.run(index, this);
+      return result;
+    } catch (IOException e) {
+      throw new PieceIoException(e);
+    } finally {
+      stopUnless(result.isPresent());
+    }
+  }
+
+  private void stopUnless(boolean goesOn) {
+    if (!goesOn) {
+      stopped = true;
+    }
+  }
+}
