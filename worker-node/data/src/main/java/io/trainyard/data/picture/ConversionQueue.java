@@ -4,6 +4,7 @@ import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -19,13 +20,14 @@ import java.util.concurrent.Future;
  */
 final class ConversionQueue implements AutoCloseable {
   /** With more, they would wait for the decoding of their results. */
-  private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
+  private static final int MAX_THREADS = 4;
 
   /** Limits the memory of the converters, and that of their results. */
   private static final long MAX_PIXELS = 50_000_000;
 
+  private final int atOnce = Math.min(MAX_THREADS, ComputeThreads.shared().limit());
   private final ExecutorService threads =
-      Executors.newFixedThreadPool(THREADS, work -> new Thread(work, "picture-conversion"));
+      Executors.newFixedThreadPool(atOnce, work -> new Thread(work, "picture-conversion"));
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
   /** Gives a file that can be decoded, or says why there is none. */
@@ -48,7 +50,7 @@ final class ConversionQueue implements AutoCloseable {
     // A file takes memory even if it is no good picture.
     long pixels = Math.max(2L * file.length, HeifFile.read(file).map(HeifFile::pixels).orElse(0L));
     while (!waiting.isEmpty()
-        && (waiting.size() > THREADS
+        && (waiting.size() > atOnce
             || pixels > MAX_PIXELS - waiting.stream().mapToLong(Waiting::pixels).sum())) {
       passOn();
     }
