@@ -3,6 +3,7 @@ package io.trainyard.node;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.NativesMissingException;
 import io.trainyard.node.config.ConfigException;
@@ -14,8 +15,10 @@ import io.trainyard.node.config.Role;
 import io.trainyard.node.http.WebServerStartException;
 import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.ZstdLibraryInstaller;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -77,6 +80,7 @@ public final class Main {
     EffectiveConfig.of(config).forEach((name, value) -> LOG.info("{} = {}", name, value));
     CountDownLatch end = new CountDownLatch(1);
     prepareZstd();
+    computeThreads(config).install();
     NodeResources nodeResources = new NodeResources();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAll(nodeResources), "shutdown"));
     try {
@@ -95,6 +99,19 @@ public final class Main {
     LOG.info("{} is up after {} ms", config.nodeId(), (System.nanoTime() - start) / 1_000_000);
     end.await();
     return FAILED;
+  }
+
+  private static ComputeThreads computeThreads(NodeConfig config) {
+    int limit = config.threads().orElseGet(Runtime.getRuntime()::availableProcessors);
+    Optional<Path> file = config.threadsFile();
+    if (file.isPresent()) {
+      try {
+        return ComputeThreads.sharing(limit, file.get());
+      } catch (IOException e) {
+        LOG.warn("cannot open {}; this node shares its threads with no other", file.get(), e);
+      }
+    }
+    return new ComputeThreads(limit);
   }
 
   /** Bounded, because a resource that does not close must not delay the restart of the process. */

@@ -99,6 +99,7 @@ final class NodeLaunchConfig {
     env.put("TRAINYARD_MASTER_URLS", String.join(",", endpoints.addresses(ServiceKind.MASTER)));
     env.put("TRAINYARD_TOKEN_FILE", config.home().tokenFile().toString());
     env.put("TRAINYARD_HOME", config.home().folder().toString());
+    env.put("TRAINYARD_THREADS_FILE", config.home().folder().resolve("threads").toString());
     env.put("TRAINYARD_DATA_DIR", config.folder().data(node).toString());
     return env;
   }

@@ -28,6 +28,14 @@ public interface NodeConfig {
   /** The name of the computer, which several workers can share. */
   Optional<String> computer();
 
+  /** The most threads that compute at a time; by default the cores that the process may use. */
+  @WithConverter(Converters.PositiveCount.class)
+  Optional<Integer> threads();
+
+  /** A file through which all nodes that name it share the limit of {@link #threads}. */
+  @WithConverter(Converters.FolderPath.class)
+  Optional<Path> threadsFile();
+
   /** The user's Trainyard folder; default {@code ~/.trainyard}. */
   @WithConverter(Converters.FolderPath.class)
   Path home();

@@ -64,6 +64,8 @@ class ConfigLoaderTest {
     environment.put("TRAINYARD_ROLE", "worker");
     environment.put("TRAINYARD_NODE_ID", "worker-2");
     environment.put("TRAINYARD_COMPUTER", "laptop");
+    environment.put("TRAINYARD_THREADS", "3");
+    environment.put("TRAINYARD_THREADS_FILE", "/srv/threads");
     environment.put("TRAINYARD_HOME", "/srv/home");
     environment.put("TRAINYARD_DATA_DIR", "/srv/data");
     environment.put("TRAINYARD_MNIST_DIR", "/srv/mnist");
