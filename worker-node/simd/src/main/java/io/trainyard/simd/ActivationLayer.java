@@ -29,17 +29,15 @@ final class ActivationLayer implements Layer {
   @Override
   public Matrix forward(Matrix input, Pass pass) {
     slopes.reserve(pass.items(), numbers);
-    for (int item = 0; item < pass.items(); item++) {
-      activation.apply(input.row(item), slopes.row(item), numbers);
-    }
+    pass.forEachItem(
+        4L * numbers, item -> activation.apply(input.row(item), slopes.row(item), numbers));
     return input;
   }
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    for (int item = 0; item < pass.items(); item++) {
-      Elementwise.multiply(slopes.row(item), error.row(item), numbers);
-    }
+    pass.forEachItem(
+        numbers, item -> Elementwise.multiply(slopes.row(item), error.row(item), numbers));
     return error;
   }
 }

@@ -1,47 +1,51 @@
 package io.trainyard.simd;
 
+import static io.trainyard.simd.VectorWidth.LANES;
+
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * The convolutions of 3x3 pixels with which a network starts, each followed by 2x2 max pooling and
- * ReLU. One item at a time passes all of them, so its numbers stay in the processor's cache.
+ * ReLU. Threads take shares of the batch. The shares depend only on the layers and the number of
+ * items, and their gradients are added in order.
  *
  * <p>Inputs, outputs and errors are ordered by channel, row, column. The parameters of each
  * convolution are its biases, then its weights by filter, channel, row, column.
  */
 final class ConvolutionLayers implements Layer {
-  /** Vectors are read and written whole, even at the end of an array. */
-  private static final int SLACK = WeightedPatches.STRIP;
+  private static final int MOST_SHARES = 16;
 
-  /** The layers keep the parameters in several orders, with indexes between them. */
+  /** Copying the gradient of a share takes about as long as a quarter of an item. */
+  private static final int FEWEST_ITEMS = 4;
+
+  /** 128 MB for the gradients of all shares, and the stacks of as many threads. */
+  private static final long NUMBERS_OF_SHARES = 32 << 20;
+
+  /** A stack keeps the parameters in several orders, with indexes between them. */
   private static final int COPIES_OF_PARAMETERS = 8;
 
   private final LayerParameters parameters;
   private final List<ConvolutionShape> shapes = new ArrayList<>();
 
   // The first pass that needs them creates these: layers that are never used take no memory.
-  private final List<ConvolutionForward> forwards = new ArrayList<>();
-  private final List<Backward> backwards = new ArrayList<>();
+  private final Deque<ConvolutionStack> freeStacks = new ConcurrentLinkedDeque<>();
   private float[] values = {};
+  private long version;
 
-  // For gather: between the order of other layers and that inside, in which the channel is last.
-  private int[] inputOrder = {};
-  private int[] outputOrder = {};
-  private int[] errorOrder = {};
-
-  /** What the backward pass needs of each item. A prediction uses the first one for all items. */
-  private final List<Item> items = new ArrayList<>();
+  /** What the backward pass needs of each item. */
+  private final List<ConvolutionStack.Item> items = new ArrayList<>();
 
   private final Matrix output = new Matrix();
+  private final Matrix gradients = new Matrix();
 
-  /** The input of each convolution and the output of the last one, and the winners of each. */
-  private record Item(List<float[]> pictures, List<float[]> winners) {}
-
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Backward(
-      ConvolutionGradient gradient, ConvolutionInputError inputError, float[] outputError) {}
+  @FunctionalInterface
+  private interface Share {
+    void compute(ConvolutionStack stack, int share, int from, int to);
+  }
 
   /**
    * @param picture its channels, rows and columns
@@ -74,89 +78,88 @@ final class ConvolutionLayers implements Layer {
   }
 
   @Override
+  public long heapNumbersOfThreads(int count) {
+    return (shares(count) - 1) * heapNumbers(1);
+  }
+
+  @Override
   public Matrix forward(Matrix input, Pass pass) {
-    loadParameters();
+    values = values.length == 0 ? new float[parameters()] : values;
+    parameters.read(0, values, 0, values.length);
+    version++;
     output.reserve(pass.items(), outputs());
-    for (int index = 0; index < pass.items(); index++) {
-      Item item = item(pass.learning() ? index : 0);
-      gather(input.row(index), inputOrder, item.pictures.get(0));
-      for (int i = 0; i < shapes.size(); i++) {
-        forwards.get(i).apply(item.pictures.get(i), item.pictures.get(i + 1), item.winners.get(i));
-      }
-      gather(item.pictures.get(shapes.size()), outputOrder, output.row(index));
+    while (pass.learning() && items.size() < pass.items()) {
+      items.add(ConvolutionStack.Item.of(shapes));
     }
+    forEachShare(
+        pass,
+        (stack, share, from, to) -> {
+          stack.startForward(values, version);
+          for (int i = from; i < to; i++) {
+            stack.forward(
+                input.row(i), pass.learning() ? items.get(i) : stack.passing, output.row(i));
+          }
+        });
     return output;
   }
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    startBackward();
-    for (int index = 0; index < pass.items(); index++) {
-      gather(error.row(index), errorOrder, backwards.get(shapes.size() - 1).outputError);
-      backward(items.get(index));
-    }
-    for (int i = 0; i < shapes.size(); i++) {
-      int biases = firstParameter(i);
-      int weights = biases + shapes.get(i).filters();
-      backwards.get(i).gradient.copyTo(values, biases);
-      gradient.accept(parameters.first() + biases, values, biases, weights - biases, false);
-      gradient.accept(
-          parameters.first() + weights, values, weights, firstParameter(i + 1) - weights, true);
-    }
+    int shares = shares(pass.items());
+    gradients.reserve(shares, values.length);
+    forEachShare(
+        pass,
+        (stack, share, from, to) -> {
+          stack.startBackward(values, version);
+          for (int i = from; i < to; i++) {
+            stack.backward(error.row(i), items.get(i));
+          }
+          stack.copyGradient(gradients.row(share));
+        });
+    pass.splitter()
+        .split(
+            values.length, LANES, 4L + shares, (from, to) -> passSum(shares, from, to, gradient));
     return error;
   }
 
-  private void backward(Item item) {
-    for (int i = shapes.size() - 1; i >= 0; i--) {
-      Backward layer = backwards.get(i);
-      layer.gradient.add(item.pictures.get(i), item.winners.get(i), layer.outputError);
-      if (i > 0) {
-        layer.inputError.apply(
-            item.winners.get(i), layer.outputError, backwards.get(i - 1).outputError);
-      }
-    }
-  }
-
-  private void loadParameters() {
-    if (forwards.isEmpty()) {
-      shapes.forEach(shape -> forwards.add(new ConvolutionForward(shape)));
-      values = new float[parameters()];
-      ConvolutionShape first = shapes.get(0);
-      inputOrder = transposed(first.channels(), first.height() * first.width());
-      outputOrder = transposed(last().windows(), last().filters());
-      errorOrder = transposed(last().filters(), last().windows());
-    }
-    parameters.read(0, values, 0, values.length);
-    for (int i = 0; i < shapes.size(); i++) {
-      forwards.get(i).load(values, firstParameter(i));
-    }
-  }
-
-  private void startBackward() {
-    for (ConvolutionShape shape : shapes.subList(backwards.size(), shapes.size())) {
-      backwards.add(
-          new Backward(
-              ConvolutionGradient.of(shape),
-              new ConvolutionInputError(shape),
-              new float[shape.outputs() + SLACK]));
+  /** Passes on the gradient of some parameters. */
+  private void passSum(int shares, int from, int to, GradientReceiver gradient) {
+    float[] sum = gradients.row(0);
+    for (int share = 1; share < shares; share++) {
+      Elementwise.add(gradients.row(share), sum, from, to);
     }
     for (int i = 0; i < shapes.size(); i++) {
-      backwards.get(i).gradient.clear();
-      backwards.get(i).inputError.load(values, firstParameter(i));
+      int weights = firstParameter(i) + shapes.get(i).filters();
+      passPart(Math.max(from, firstParameter(i)), Math.min(to, weights), false, gradient);
+      passPart(Math.max(from, weights), Math.min(to, firstParameter(i + 1)), true, gradient);
     }
   }
 
-  private Item item(int index) {
-    if (index == items.size()) {
-      Item item = new Item(new ArrayList<>(), new ArrayList<>());
-      item.pictures.add(new float[shapes.get(0).inputs() + SLACK]);
-      for (ConvolutionShape shape : shapes) {
-        item.pictures.add(new float[shape.outputs() + SLACK]);
-        item.winners.add(new float[shape.outputs() + SLACK]);
-      }
-      items.add(item);
+  private void passPart(int from, int to, boolean weights, GradientReceiver gradient) {
+    if (from < to) {
+      gradient.accept(parameters.first() + from, gradients.row(0), from, to - from, weights);
     }
-    return items.get(index);
+  }
+
+  private void forEachShare(Pass pass, Share work) {
+    int shares = shares(pass.items());
+    pass.splitter()
+        .forEach(
+            shares,
+            share -> {
+              ConvolutionStack stack =
+                  Objects.requireNonNullElseGet(
+                      freeStacks.pollFirst(), () -> new ConvolutionStack(shapes));
+              work.compute(
+                  stack, share, share * pass.items() / shares, (share + 1) * pass.items() / shares);
+              freeStacks.addFirst(stack);
+            });
+  }
+
+  private int shares(int count) {
+    long fitting = NUMBERS_OF_SHARES / heapNumbers(1);
+    long wanted = Math.min(MOST_SHARES, count / FEWEST_ITEMS);
+    return (int) Math.max(1, Math.min(fitting, wanted));
   }
 
   private int firstParameter(int layer) {
@@ -165,16 +168,5 @@ final class ConvolutionLayers implements Layer {
 
   private ConvolutionShape last() {
     return shapes.get(shapes.size() - 1);
-  }
-
-  /** For each number of a matrix's transpose, its index in the matrix. */
-  private static int[] transposed(int rows, int columns) {
-    return IntStream.range(0, rows * columns).map(i -> i % rows * columns + i / rows).toArray();
-  }
-
-  private static void gather(float[] source, int[] order, float[] destination) {
-    for (int i = 0; i < order.length; i++) {
-      destination[i] = source[order[i]];
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.simd;
 
+import static io.trainyard.simd.Splitter.PRODUCTS_PER_COPY;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import java.util.Arrays;
@@ -7,7 +8,7 @@ import java.util.Arrays;
 /**
  * Multiplies its input with weights, and adds biases. The parameters are the weights of each unit,
  * and then the biases. Only a block of the weights is in the heap at a time, so the layer may be of
- * any size.
+ * any size. Threads divide the results of each product, never a sum.
  */
 final class DenseLayer implements Layer {
   /** Both are whole tiles. Blocks stay in the processor's second cache. */
@@ -15,17 +16,18 @@ final class DenseLayer implements Layer {
 
   private static final int BLOCK_UNITS = 96;
 
+  /** Ranges of units are whole tiles, vectors and cache lines. */
+  private static final int UNIT_STEP = Math.max(16, LANES);
+
   private final LayerParameters parameters;
   private final int inputs;
   private final int units;
   private final boolean relu;
   private final float[] biases;
-  private final Matrix block = new Matrix();
   private final Matrix byUnit = new Matrix();
   private final Matrix output = new Matrix();
   private final Matrix inputError = new Matrix();
   private final Panels packedInput = new Panels();
-  private final Panels packedWeights = new Panels();
   private Matrix input = new Matrix();
 
   DenseLayer(LayerParameters parameters, int inputs, int units, boolean relu) {
@@ -61,75 +63,112 @@ final class DenseLayer implements Layer {
     int items = pass.items();
     parameters.read(inputs * units, biases, 0, units);
     byUnit.reserve(units, items);
+    output.reserve(items, units);
     for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
-      packedInput.packTransposed(in.from(0, from), items, inputsFrom(from));
-      for (int unit = 0; unit < units; unit += BLOCK_UNITS) {
-        packedInput.multiply(
-            readWeights(unit, from), unitsFrom(unit), byUnit.from(unit, 0), from > 0);
-      }
-    }
-    output.transpose(byUnit.whole(), units, items);
-    for (int item = 0; item < items; item++) {
-      Elementwise.add(biases, output.row(item), units);
-      if (relu) {
-        Elementwise.relu(output.row(item), units);
-      }
+      Columns columns = columnsFrom(from);
+      packedInput.packTransposed(in.from(0, from), items, columns.count, pass.splitter());
+      splitUnits(
+          pass,
+          (long) columns.count * (1 + items / PRODUCTS_PER_COPY),
+          (first, end) -> addSums(first, end, columns, items));
     }
     return output;
+  }
+
+  private void addSums(int first, int end, Columns columns, int items) {
+    for (int unit = first; unit < end; unit += BLOCK_UNITS) {
+      int count = Math.min(BLOCK_UNITS, end - unit);
+      packedInput.multiply(
+          readWeights(unit, count, columns), count, byUnit.from(unit, 0), columns.first > 0);
+      if (columns.first + columns.count == inputs) {
+        finishUnits(unit, count, items);
+      }
+    }
+  }
+
+  private void finishUnits(int first, int count, int items) {
+    for (int unit = first; unit < first + count; unit++) {
+      Elementwise.addBias(
+          byUnit.row(unit), items, biases[unit], relu ? 0 : Float.NEGATIVE_INFINITY);
+    }
+    output.from(0, first).putTransposed(byUnit.from(first, 0), count, items);
   }
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     int items = pass.items();
     Arrays.fill(biases, 0);
-    for (int item = 0; item < items; item++) {
-      if (relu) {
-        Elementwise.reluError(output.row(item), error.row(item), units);
-      }
-      Elementwise.add(error.row(item), biases, units);
-    }
+    splitUnits(pass, 6L * items, (first, end) -> takeError(error, first, end, items));
     gradient.accept(parameters.first() + inputs * units, biases, 0, units, false);
-    byUnit.transpose(error.whole(), items, units);
     inputError.reserve(parameters.ofFirstLayer() ? 0 : items, inputs);
+    if (!parameters.ofFirstLayer()) {
+      long cost = (long) units * (2 + items / PRODUCTS_PER_COPY);
+      pass.splitter()
+          .split(inputs, Tile.WIDTH, cost, (first, end) -> passError(error, first, end, items));
+    }
     for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
-      packedInput.pack(input.from(0, from), items, inputsFrom(from));
-      for (int unit = 0; unit < units; unit += BLOCK_UNITS) {
-        addInputError(error, items, unit, from);
-        passGradient(unit, from, gradient);
-      }
+      Columns columns = columnsFrom(from);
+      packedInput.pack(input.from(0, from), items, columns.count, pass.splitter());
+      splitUnits(
+          pass,
+          (long) columns.count * (4 + items / PRODUCTS_PER_COPY),
+          (first, end) -> passGradient(first, end, columns, gradient));
     }
     return inputError;
   }
 
-  private void addInputError(Matrix error, int items, int unit, int from) {
-    if (!parameters.ofFirstLayer()) {
-      packedWeights.pack(readWeights(unit, from), unitsFrom(unit), inputsFrom(from));
-      packedWeights.multiply(error.from(0, unit), items, inputError.from(0, from), unit > 0);
+  /** Computes the error of the sums of some units, and the gradient of their biases. */
+  private void takeError(Matrix error, int first, int end, int items) {
+    for (int item = 0; item < items; item++) {
+      if (relu) {
+        Elementwise.reluError(output.row(item), error.row(item), first, end);
+      }
+      Elementwise.add(error.row(item), biases, first, end);
+    }
+    byUnit.from(first, 0).putTransposed(error.from(0, first), items, end - first);
+  }
+
+  /** Computes the error of some inputs. */
+  private void passError(Matrix error, int first, int end, int items) {
+    Panels weights = Workspace.ofThread().panels;
+    for (int from = first; from < end; from += BLOCK_INPUTS) {
+      Columns columns = new Columns(from, Math.min(BLOCK_INPUTS, end - from));
+      for (int unit = 0; unit < units; unit += BLOCK_UNITS) {
+        int count = Math.min(BLOCK_UNITS, units - unit);
+        weights.pack(readWeights(unit, count, columns), count, columns.count, Splitter.NONE);
+        weights.multiply(error.from(0, unit), items, inputError.from(0, from), unit > 0);
+      }
     }
   }
 
-  private void passGradient(int unit, int from, GradientReceiver gradient) {
-    block.reserve(unitsFrom(unit), inputsFrom(from));
-    packedInput.multiply(byUnit.from(unit, 0), unitsFrom(unit), block.whole(), false);
-    for (int row = 0; row < unitsFrom(unit); row++) {
-      int first = parameters.first() + (unit + row) * inputs + from;
-      gradient.accept(first, block.row(row), 0, inputsFrom(from), true);
+  private void passGradient(int first, int end, Columns columns, GradientReceiver gradient) {
+    for (int unit = first; unit < end; unit += BLOCK_UNITS) {
+      int count = Math.min(BLOCK_UNITS, end - unit);
+      Matrix block = Workspace.ofThread().block.reserve(count, columns.count);
+      packedInput.multiply(byUnit.from(unit, 0), count, block.whole(), false);
+      for (int row = 0; row < count; row++) {
+        int weight = parameters.first() + (unit + row) * inputs + columns.first;
+        gradient.accept(weight, block.row(row), 0, columns.count, true);
+      }
     }
   }
 
-  private Matrix.Block readWeights(int unit, int from) {
-    block.reserve(unitsFrom(unit), inputsFrom(from));
-    for (int row = 0; row < unitsFrom(unit); row++) {
-      parameters.read((unit + row) * inputs + from, block.row(row), 0, inputsFrom(from));
+  private Matrix.Block readWeights(int unit, int count, Columns columns) {
+    Matrix block = Workspace.ofThread().block.reserve(count, columns.count);
+    for (int row = 0; row < count; row++) {
+      parameters.read((unit + row) * inputs + columns.first, block.row(row), 0, columns.count);
     }
     return block.whole();
   }
 
-  private int inputsFrom(int from) {
-    return Math.min(BLOCK_INPUTS, inputs - from);
+  private void splitUnits(Pass pass, long costEach, Splitter.Range range) {
+    pass.splitter().split(units, UNIT_STEP, costEach, range);
   }
 
-  private int unitsFrom(int unit) {
-    return Math.min(BLOCK_UNITS, units - unit);
+  private Columns columnsFrom(int from) {
+    return new Columns(from, Math.min(BLOCK_INPUTS, inputs - from));
   }
+
+  /** Consecutive inputs. */
+  private record Columns(int first, int count) {}
 }

@@ -48,10 +48,10 @@ final class DropoutLayer implements Layer {
   }
 
   private Matrix drop(Matrix source, Matrix destination, Pass pass) {
-    for (int item = 0; item < pass.items(); item++) {
-      long place = ((long) layer << Integer.SIZE) + pass.firstItem() + item;
-      drop(source.row(item), destination.row(item), new SplittableRandom(pass.seed() + place));
-    }
+    long seed = pass.seed() + ((long) layer << Integer.SIZE) + pass.firstItem();
+    pass.forEachItem(
+        8L * numbers,
+        item -> drop(source.row(item), destination.row(item), new SplittableRandom(seed + item)));
     return destination;
   }
 

@@ -15,8 +15,8 @@ final class Elementwise {
 
   private Elementwise() {}
 
-  static void add(float[] source, float[] sum, int length) {
-    for (int i = 0; i < length; i += LANES) {
+  static void add(float[] source, float[] sum, int from, int to) {
+    for (int i = from; i < to; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i);
       FloatVector.fromArray(FLOATS, sum, i).add(term).intoArray(sum, i);
     }
@@ -46,16 +46,17 @@ final class Elementwise {
     }
   }
 
-  static void relu(float[] values, int length) {
+  /** Adds a bias to the sums of a unit; the results are at least the lowest value. */
+  static void addBias(float[] values, int length, float bias, float lowest) {
     for (int i = 0; i < length; i += LANES) {
-      FloatVector value = FloatVector.fromArray(FLOATS, values, i);
-      value.blend(0f, value.lt(0f)).intoArray(values, i);
+      FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
+      value.blend(lowest, value.lt(lowest)).intoArray(values, i);
     }
   }
 
   /** Turns the error of a ReLU's output into that of its input. */
-  static void reluError(float[] output, float[] error, int length) {
-    for (int i = 0; i < length; i += LANES) {
+  static void reluError(float[] output, float[] error, int from, int to) {
+    for (int i = from; i < to; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, output, i);
       FloatVector.fromArray(FLOATS, error, i).blend(0f, value.eq(0f)).intoArray(error, i);
     }

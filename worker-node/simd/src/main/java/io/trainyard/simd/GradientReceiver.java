@@ -1,6 +1,9 @@
 package io.trainyard.simd;
 
-/** Takes the gradient of a network piece by piece, while the piece is in the processor's cache. */
+/**
+ * Takes the gradient of a network piece by piece, while the piece is in the processor's cache.
+ * Several threads call it at a time, for different parameters.
+ */
 @FunctionalInterface
 interface GradientReceiver {
   /**

@@ -2,10 +2,9 @@ package io.trainyard.simd;
 
 import java.nio.FloatBuffer;
 
-/** Sums the gradients of a batch's slices outside the heap. Not thread-safe. */
+/** Sums the gradients of a batch's slices outside the heap. */
 final class GradientSum {
   private final FloatBuffer sum;
-  private float[] piece = new float[0];
 
   GradientSum(FloatBuffer sum) {
     this.sum = sum;
@@ -21,18 +20,19 @@ final class GradientSum {
     return first
         ? next
         : (parameter, gradient, from, length, weights) ->
-            next.accept(
-                parameter, plusEarlier(parameter, gradient, from, length), 0, length, weights);
+            passWithEarlier(parameter, gradient, from, length, weights, next);
   }
 
-  private float[] plusEarlier(int parameter, float[] gradient, int from, int length) {
-    if (piece.length < length) {
-      piece = new float[length];
+  private void passWithEarlier(
+      int parameter, float[] gradient, int from, int length, boolean weights, GradientReceiver to) {
+    float[] piece = Workspace.ofThread().sums;
+    for (int done = 0; done < length; done += piece.length) {
+      int block = Math.min(piece.length, length - done);
+      sum.get(parameter + done, piece, 0, block);
+      for (int i = 0; i < block; i++) {
+        piece[i] += gradient[from + done + i];
+      }
+      to.accept(parameter + done, piece, 0, block, weights);
     }
-    sum.get(parameter, piece, 0, length);
-    for (int i = 0; i < length; i++) {
-      piece[i] += gradient[from + i];
-    }
-    return piece;
   }
 }

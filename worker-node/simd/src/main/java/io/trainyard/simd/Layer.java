@@ -1,5 +1,7 @@
 package io.trainyard.simd;
 
+import java.util.function.IntConsumer;
+
 /** One step of a {@link SimdNetwork}. Each row of its matrices is an item. Not thread-safe. */
 interface Layer {
   /** The numbers in the output of an item. */
@@ -9,6 +11,11 @@ interface Layer {
 
   /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
   long heapNumbers(int items);
+
+  /** What it may keep beyond that, if many threads work on it. */
+  default long heapNumbersOfThreads(int items) {
+    return 0;
+  }
 
   /** Returns a matrix of this layer, which stays valid until its next pass. */
   Matrix forward(Matrix input, Pass pass);
@@ -29,5 +36,10 @@ interface Layer {
    * @param learning whether a backward pass follows
    * @param seed of the batch's random numbers
    */
-  record Pass(int firstItem, int items, boolean learning, long seed) {}
+  record Pass(int firstItem, int items, boolean learning, long seed, Splitter splitter) {
+    /** Spreads work on single items over the threads; see {@link Splitter} for the cost. */
+    void forEachItem(long costEach, IntConsumer item) {
+      splitter.forEachRow(items, costEach, item);
+    }
+  }
 }

@@ -3,11 +3,16 @@ package io.trainyard.simd;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An LSTM without peepholes. The numbers of a sequence are ordered by feature, then by step. */
+/**
+ * An LSTM without peepholes. The numbers of a sequence are ordered by feature, then by step. Each
+ * thread takes some items through all steps; the gradient follows when all errors are known.
+ */
 final class LstmLayer implements Layer {
+  /** With fewer items, a core waits for the weights. */
+  private static final int ITEM_STEP = 2 * Tile.HEIGHT;
+
   private final LayerParameters parameters;
   private final Shape shape;
-  private final LstmCell cell;
   private final LstmWeights weights;
 
   /** What the backward pass needs of each step. A prediction uses the first one for all steps. */
@@ -25,14 +30,15 @@ final class LstmLayer implements Layer {
    */
   record Shape(int inputs, int steps, int units, boolean lastOnly) {}
 
-  private record Step(Matrix sources, Matrix gates, Matrix state) {}
+  /** After the backward pass, the gates hold the errors of their sums. */
+  record Step(Matrix sources, Matrix gates, Matrix state) {}
 
   LstmLayer(LayerParameters parameters, Shape shape) {
     this.parameters = parameters;
     this.shape = shape;
-    this.cell = new LstmCell(shape.units);
-    this.weights = new LstmWeights(parameters, shape.inputs, shape.units, cell.width());
-    this.zeros = new float[cell.width()];
+    int width = new LstmCell(shape.units).width();
+    this.weights = new LstmWeights(parameters, shape.inputs, shape.units, width);
+    this.zeros = new float[width];
   }
 
   @Override
@@ -55,16 +61,23 @@ final class LstmLayer implements Layer {
   @Override
   public Matrix forward(Matrix input, Pass pass) {
     int items = pass.items();
-    weights.startForward();
+    weights.startForward(pass.splitter());
     latest.clear(items, shape.units);
     output.reserve(items, outputs());
+    reserveHistory(pass);
+    splitItems(pass, (from, to) -> goForward(input, from, to, pass));
+    return shape.lastOnly ? latest : output;
+  }
+
+  private void goForward(Matrix input, int from, int to, Pass pass) {
+    LstmCell cell = new LstmCell(shape.units);
     for (int t = 0; t < shape.steps; t++) {
-      Step step = step(t, pass);
-      for (int item = 0; item < items; item++) {
+      Step step = history.get(pass.learning() ? t : 0);
+      for (int item = from; item < to; item++) {
         gatherSources(latest.row(item), input.row(item), t, step.sources.row(item));
       }
-      weights.computeSums(step.sources, items, step.gates);
-      for (int item = 0; item < items; item++) {
+      weights.computeSums(step.sources.from(from, 0), to - from, step.gates.from(from, 0));
+      for (int item = from; item < to; item++) {
         cell.forward(
             step.gates.row(item),
             stateBefore(t, item, pass),
@@ -75,20 +88,25 @@ final class LstmLayer implements Layer {
         }
       }
     }
-    return shape.lastOnly ? latest : output;
   }
 
   @Override
   public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
     int items = pass.items();
-    boolean passesError = !parameters.ofFirstLayer();
-    weights.startBackward();
+    weights.startBackward(pass.splitter());
     sourceErrors.clear(items, weights.sources());
     stateErrors.clear(items, shape.units);
-    inputError.reserve(passesError ? items : 0, shape.inputs * shape.steps);
+    inputError.reserve(parameters.ofFirstLayer() ? 0 : items, shape.inputs * shape.steps);
+    splitItems(pass, (from, to) -> goBack(error, from, to, pass));
+    weights.passGradient(history, pass, gradient);
+    return inputError;
+  }
+
+  private void goBack(Matrix error, int from, int to, Pass pass) {
+    LstmCell cell = new LstmCell(shape.units);
     for (int t = shape.steps - 1; t >= 0; t--) {
       Step step = history.get(t);
-      for (int item = 0; item < items; item++) {
+      for (int item = from; item < to; item++) {
         addOutputError(error.row(item), t, sourceErrors.row(item));
         cell.backward(
             step.gates.row(item),
@@ -97,24 +115,28 @@ final class LstmLayer implements Layer {
             sourceErrors.row(item),
             stateErrors.row(item));
       }
-      weights.goBack(step.sources, step.gates, items, sourceErrors);
-      for (int item = 0; passesError && item < items; item++) {
+      weights.computeErrors(step.gates.from(from, 0), to - from, sourceErrors.from(from, 0));
+      for (int item = from; !parameters.ofFirstLayer() && item < to; item++) {
         scatter(sourceErrors.row(item), shape.units, shape.inputs, inputError.row(item), t);
       }
     }
-    weights.passGradient(gradient);
-    return inputError;
   }
 
-  private Step step(int t, Pass pass) {
-    int index = pass.learning() ? t : 0;
-    if (index == history.size()) {
-      history.add(new Step(new Matrix(), new Matrix(), new Matrix()));
+  private void splitItems(Pass pass, Splitter.Range range) {
+    long cost = (long) shape.steps * parameters() / Splitter.PRODUCTS_PER_COPY;
+    pass.splitter().split(pass.items(), ITEM_STEP, cost, range);
+  }
+
+  private void reserveHistory(Pass pass) {
+    for (int t = 0; t < (pass.learning() ? shape.steps : 1); t++) {
+      if (t == history.size()) {
+        history.add(new Step(new Matrix(), new Matrix(), new Matrix()));
+      }
+      Step step = history.get(t);
+      step.sources.reserve(pass.items(), weights.sources());
+      step.gates.reserve(pass.items(), weights.sums());
+      step.state.reserve(pass.items(), shape.units);
     }
-    Step step = history.get(index);
-    step.sources.reserve(pass.items(), weights.sources());
-    step.state.reserve(pass.items(), shape.units);
-    return step;
   }
 
   private float[] stateBefore(int t, int item, Pass pass) {

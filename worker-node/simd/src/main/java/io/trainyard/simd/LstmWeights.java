@@ -2,11 +2,13 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.LstmCell.GATES;
 
+import java.util.List;
+
 /**
  * The parameters of an LSTM as one matrix, which is packed once for all steps. It multiplies the
  * <em>sources</em> of a step: the output of the step before, the input, and a 1 for the bias. The
  * parameters are the weights of the inputs, those of the outputs, and the biases, each by gate and
- * unit. Not thread-safe.
+ * unit.
  */
 final class LstmWeights {
   private final LayerParameters parameters;
@@ -14,11 +16,8 @@ final class LstmWeights {
   private final int units;
   private final int gateWidth;
   private final Matrix byGate = new Matrix();
-  private final Matrix gradient = new Matrix();
-  private final Matrix bySource = new Matrix();
   private final Panels forward = new Panels();
   private final Panels backward = new Panels();
-  private final Panels errors = new Panels();
 
   LstmWeights(LayerParameters parameters, int inputs, int units, int gateWidth) {
     this.parameters = parameters;
@@ -36,46 +35,66 @@ final class LstmWeights {
     return GATES * gateWidth;
   }
 
-  void startForward() {
-    byGate.clear(sums(), sources());
-    forEachPiece(
-        (parameter, row, from, length, weights) -> parameters.read(parameter, row, from, length));
-    forward.packTransposed(byGate.whole(), sums(), sources());
+  void startForward(Splitter splitter) {
+    byGate.reserve(sums(), sources());
+    GradientReceiver reader =
+        (parameter, row, from, length, weights) -> parameters.read(parameter, row, from, length);
+    splitter.forEachRow(sums(), 3L * sources(), sum -> visitPieces(sum, byGate.row(sum), reader));
+    forward.packTransposed(byGate.whole(), sums(), sources(), splitter);
   }
 
-  void computeSums(Matrix sources, int items, Matrix sums) {
-    forward.multiply(sources.whole(), items, sums.reserve(items, sums()).whole(), false);
+  void computeSums(Matrix.Block sources, int items, Matrix.Block sums) {
+    forward.multiply(sources, items, sums, false);
   }
 
-  void startBackward() {
-    backward.pack(byGate.whole(), sums(), sourcesWithError());
-    gradient.clear(sources(), sums());
+  void startBackward(Splitter splitter) {
+    int withError = parameters.ofFirstLayer() ? units : units + inputs;
+    backward.pack(byGate.whole(), sums(), withError, splitter);
   }
 
-  /** Adds the gradient of a step, and computes the error of its sources. */
-  void goBack(Matrix sources, Matrix sumErrors, int items, Matrix sourceErrors) {
-    backward.multiply(sumErrors.whole(), items, sourceErrors.whole(), false);
-    errors.pack(sumErrors.whole(), items, sums());
-    bySource.transpose(sources.whole(), items, sources());
-    errors.multiply(bySource.whole(), sources(), gradient.whole(), true);
+  void computeErrors(Matrix.Block sumErrors, int items, Matrix.Block sourceErrors) {
+    backward.multiply(sumErrors, items, sourceErrors, false);
   }
 
-  void passGradient(GradientReceiver receiver) {
-    byGate.transpose(gradient.whole(), sources(), sums());
-    forEachPiece(
+  /** Each thread adds up all steps and items for some of the sums. */
+  void passGradient(List<LstmLayer.Step> steps, Layer.Pass pass, GradientReceiver receiver) {
+    long cost = (long) steps.size() * pass.items() * sources() / Splitter.PRODUCTS_PER_COPY;
+    GradientReceiver ofLayer =
         (parameter, row, from, length, weights) ->
-            receiver.accept(parameters.first() + parameter, row, from, length, weights));
+            receiver.accept(parameters.first() + parameter, row, from, length, weights);
+    pass.splitter()
+        .split(
+            sums(),
+            Math.max(32, Tile.WIDTH),
+            cost,
+            (from, to) -> {
+              Matrix gradient = gradientOf(from, to - from, steps, pass.items());
+              for (int sum = from; sum < to; sum++) {
+                visitPieces(sum, gradient.row(sum - from), ofLayer);
+              }
+            });
   }
 
-  private int sourcesWithError() {
-    return parameters.ofFirstLayer() ? units : units + inputs;
+  /** Returns a row for each of these sums. */
+  private Matrix gradientOf(int first, int count, List<LstmLayer.Step> steps, int items) {
+    Workspace workspace = Workspace.ofThread();
+    Matrix gradient = workspace.block.clear(sources(), count);
+    for (int t = steps.size() - 1; t >= 0; t--) {
+      workspace.panels.pack(steps.get(t).gates().from(0, first), items, count, Splitter.NONE);
+      workspace.transposed.transpose(steps.get(t).sources().whole(), items, sources());
+      workspace.panels.multiply(workspace.transposed.whole(), sources(), gradient.whole(), true);
+    }
+    return workspace.transposed.transpose(gradient.whole(), sources(), count);
   }
 
-  /** Visits the three pieces of each row, with the index of each among the layer's parameters. */
-  private void forEachPiece(GradientReceiver visitor) {
-    int rows = GATES * units;
-    for (int i = 0; i < rows; i++) {
-      float[] row = byGate.row(i / units * gateWidth + i % units);
+  /**
+   * Visits the three pieces of a sum's row, with the index of each among the layer's parameters.
+   * The padding between the gates has none, so its rows stay zero.
+   */
+  private void visitPieces(int sum, float[] row, GradientReceiver visitor) {
+    if (sum % gateWidth < units) {
+      int rows = GATES * units;
+      int i = sum / gateWidth * units + sum % gateWidth;
       visitor.accept(i * inputs, row, units, inputs, true);
       visitor.accept(rows * inputs + i * units, row, 0, units, true);
       visitor.accept(rows * (inputs + units) + i, row, units + inputs, 1, false);

@@ -52,15 +52,12 @@ final class Matrix {
 
   /** Becomes the transpose of a block of this size. */
   Matrix transpose(Block source, int height, int columns) {
-    reserve(columns, height);
-    for (int row = 0; row < height; row += TRANSPOSED_AT_ONCE) {
-      transposeRows(source, row, height - 1, columns);
-    }
+    reserve(columns, height).whole().putTransposed(source, height, columns);
     return this;
   }
 
   /** Beyond the last row, it repeats that one into the padding. */
-  private void transposeRows(Block source, int first, int last, int length) {
+  private static void transposeRows(Block source, int first, int last, int length, Block to) {
     float[] row0 = source.row(first);
     float[] row1 = source.row(Math.min(last, first + 1));
     float[] row2 = source.row(Math.min(last, first + 2));
@@ -70,16 +67,18 @@ final class Matrix {
     float[] row6 = source.row(Math.min(last, first + 6));
     float[] row7 = source.row(Math.min(last, first + 7));
     int from = source.column();
+    float[][] rows = to.matrix.rows;
+    int at = to.column + first;
     for (int i = 0; i < length; i++) {
-      float[] destination = rows[i];
-      destination[first] = row0[from + i];
-      destination[first + 1] = row1[from + i];
-      destination[first + 2] = row2[from + i];
-      destination[first + 3] = row3[from + i];
-      destination[first + 4] = row4[from + i];
-      destination[first + 5] = row5[from + i];
-      destination[first + 6] = row6[from + i];
-      destination[first + 7] = row7[from + i];
+      float[] destination = rows[to.firstRow + i];
+      destination[at] = row0[from + i];
+      destination[at + 1] = row1[from + i];
+      destination[at + 2] = row2[from + i];
+      destination[at + 3] = row3[from + i];
+      destination[at + 4] = row4[from + i];
+      destination[at + 5] = row5[from + i];
+      destination[at + 6] = row6[from + i];
+      destination[at + 7] = row7[from + i];
     }
   }
 
@@ -91,6 +90,13 @@ final class Matrix {
   record Block(Matrix matrix, int firstRow, int column) {
     float[] row(int row) {
       return matrix.rows[firstRow + row];
+    }
+
+    /** Takes the transpose of a block of this size. It writes eight columns at a time. */
+    void putTransposed(Block source, int height, int columns) {
+      for (int row = 0; row < height; row += TRANSPOSED_AT_ONCE) {
+        transposeRows(source, row, height - 1, columns, this);
+      }
     }
   }
 }

@@ -9,15 +9,13 @@ import jdk.incubator.vector.FloatVector;
 
 /**
  * The right factor of matrix products, packed into panels that are as wide as a {@link Tile} and
- * stay in the processor's first cache. Not thread-safe.
+ * stay in the processor's first cache. Once it is packed, several threads may multiply with it.
  *
  * <p>OpenBLAS is no faster. It also needs native copies of its factors, and packs the weights again
  * for each step of an LSTM.
  */
 final class Panels {
   private static final int MOST_DEPTH = 160;
-
-  private final Tile tile = new Tile();
 
   /** By row, then by column. */
   private float[][] panels = new float[0][];
@@ -28,11 +26,13 @@ final class Panels {
   private int across;
 
   /** Takes a block of this size as the factor. */
-  void pack(Block source, int rows, int columns) {
+  void pack(Block source, int rows, int columns, Splitter splitter) {
     reserve(rows, columns);
-    for (int row = 0; row < rows; row++) {
-      packRow(source.row(row), source.column(), row / depth * across, row % depth * WIDTH);
-    }
+    splitter.forEachRow(
+        rows,
+        2L * columns,
+        row ->
+            packRow(source.row(row), source.column(), row / depth * across, row % depth * WIDTH));
   }
 
   private void packRow(float[] row, int from, int firstPanel, int to) {
@@ -43,12 +43,16 @@ final class Panels {
   }
 
   /** Takes the transpose of a block of this size as the factor. */
-  void packTransposed(Block source, int rows, int columns) {
+  void packTransposed(Block source, int rows, int columns, Splitter splitter) {
     reserve(columns, rows);
-    for (int from = 0; from < columns; from += depth) {
-      for (int row = 0; row < rows; row += 4) {
-        packColumns(source, row, rows - 1, from, panels[from / depth * across + row / WIDTH]);
-      }
+    int used = ((columns - 1) / depth + 1) * across;
+    splitter.forEachRow(used, 4L * depth * WIDTH, panel -> packPanel(source, panel));
+  }
+
+  private void packPanel(Block source, int panel) {
+    int first = panel % across * WIDTH;
+    for (int row = first; row < Math.min(width, first + WIDTH); row += 4) {
+      packColumns(source, row, width - 1, panel / across * depth, panels[panel]);
     }
   }
 
@@ -89,6 +93,7 @@ final class Panels {
    * @param add whether to add the product to the result instead of replacing it
    */
   void multiply(Block left, int rows, Block result, boolean add) {
+    Tile tile = new Tile();
     tile.select(left, result);
     for (int from = 0; from < height; from += depth) {
       tile.leftColumn = left.column() + from;

@@ -13,8 +13,7 @@ import java.nio.FloatBuffer;
  * again.
  */
 final class ParameterUpdate implements GradientReceiver {
-  /** The copies fit into the processor's first cache. */
-  private static final int BLOCK = 1024;
+  private static final int BLOCK = Workspace.UPDATE_BLOCK;
 
   private final FloatBuffer parameters;
   private final FloatBuffer state;
@@ -23,8 +22,6 @@ final class ParameterUpdate implements GradientReceiver {
   private final Group[] groups;
   private final UpdateFormula[] ofWeights;
   private final UpdateFormula[] ofBiases;
-  private final float[] gradients = new float[BLOCK];
-  private final Numbers copy = new Numbers(new float[BLOCK], 0, new float[2 * BLOCK], 0, BLOCK);
 
   ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
     this.parameters = parameters;
@@ -63,18 +60,20 @@ final class ParameterUpdate implements GradientReceiver {
     }
     for (int done = inPlace; done < length; done += BLOCK) {
       int block = Math.min(BLOCK, length - done);
-      System.arraycopy(gradient, from + done, gradients, 0, block);
+      System.arraycopy(gradient, from + done, Workspace.ofThread().gradients, 0, block);
       updateCopy(formula, parameter + done, mean + done, square + done, block);
     }
   }
 
   private void updateCopy(UpdateFormula formula, int value, int mean, int square, int length) {
+    Workspace workspace = Workspace.ofThread();
+    Numbers copy = workspace.updated;
     parameters.get(value, copy.values(), 0, length);
     state.get(mean, copy.state(), 0, length);
     if (hasSquares) {
       state.get(square, copy.state(), BLOCK, length);
     }
-    formula.apply(gradients, 0, copy, length);
+    formula.apply(workspace.gradients, 0, copy, length);
     parameters.put(value, copy.values(), 0, length);
     state.put(mean, copy.state(), 0, length);
     if (hasSquares) {

@@ -51,9 +51,9 @@ final class ScaleLayer implements Layer {
     parameters.read(0, weights, 0, numbers);
     parameters.read(numbers, biases, 0, numbers);
     output.reserve(pass.items(), numbers);
-    for (int item = 0; item < pass.items(); item++) {
-      Elementwise.multiplyAdd(in.row(item), weights, biases, output.row(item), numbers);
-    }
+    pass.forEachItem(
+        2L * numbers,
+        item -> Elementwise.multiplyAdd(in.row(item), weights, biases, output.row(item), numbers));
     return output;
   }
 
@@ -64,7 +64,7 @@ final class ScaleLayer implements Layer {
     for (int item = 0; item < pass.items(); item++) {
       float[] ofItem = error.row(item);
       Elementwise.multiplyAdd(input.row(item), ofItem, weightGradient, weightGradient, numbers);
-      Elementwise.add(ofItem, biasGradient, numbers);
+      Elementwise.add(ofItem, biasGradient, 0, numbers);
       Elementwise.multiply(weights, ofItem, numbers);
     }
     gradient.accept(parameters.first(), weightGradient, 0, numbers, decays);

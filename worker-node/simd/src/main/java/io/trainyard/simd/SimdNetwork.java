@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * Learns and predicts with parameters that belong to somebody else, in the order of a DL4J network.
  * A batch that needs too much heap passes the layers in slices. Their size depends only on the
- * layers, so every computer gets the same bits. Not thread-safe.
+ * layers, so every computer gets the same bits. One thread may call it at a time; it spreads the
+ * work of each layer over its {@link Threads}.
  */
 public final class SimdNetwork {
   /** For the items of a slice: 64 MB. */
@@ -22,6 +23,7 @@ public final class SimdNetwork {
   private final FloatBuffer parameters;
   private final int inputs;
   private final List<Layer> layers;
+  private final Splitter splitter;
   private final int sliceItems;
   private final Matrix input = new Matrix();
 
@@ -39,7 +41,8 @@ public final class SimdNetwork {
    */
   public record LearningMemory(FloatBuffer state, FloatBuffer gradient) {}
 
-  SimdNetwork(FloatBuffer parameters, int inputs, List<Layer> layers) {
+  SimdNetwork(FloatBuffer parameters, int inputs, List<Layer> layers, Threads threads) {
+    this.splitter = new Splitter(threads);
     this.parameters = parameters;
     this.inputs = inputs;
     this.layers = List.copyOf(layers);
@@ -50,6 +53,12 @@ public final class SimdNetwork {
   /** If this is false, the network must not be used. */
   public boolean fitsIntoHeap() {
     return heapNumbers(Tile.HEIGHT) <= MOST_NUMBERS;
+  }
+
+  /** The most heap that the layers take, for batches of any size. */
+  public long heapBytes() {
+    long ofThreads = layers.stream().mapToLong(l -> l.heapNumbersOfThreads(sliceItems)).sum();
+    return Float.BYTES * (heapNumbers(sliceItems) + ofThreads);
   }
 
   /** Whether its parameters are in this very buffer. */
@@ -68,7 +77,7 @@ public final class SimdNetwork {
     int outputs = layers.get(layers.size() - 1).outputs();
     float[] result = new float[items * outputs];
     for (int first = 0; first < items; first += sliceItems) {
-      Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0);
+      Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0, splitter);
       Matrix output = forward(features, pass);
       for (int item = 0; item < pass.items(); item++) {
         System.arraycopy(output.row(item), 0, result, (first + item) * outputs, outputs);
@@ -92,7 +101,7 @@ public final class SimdNetwork {
     GradientReceiver update = new ParameterUpdate(parameters, memory.state(), step, items);
     GradientSum sum = new GradientSum(memory.gradient());
     for (int first = 0; first < items; first += sliceItems) {
-      Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed);
+      Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed, splitter);
       Matrix output = forward(features, pass);
       for (int item = 0; item < pass.items(); item++) {
         error.compute(first + item, output.row(item));
@@ -103,9 +112,11 @@ public final class SimdNetwork {
 
   private Matrix forward(float[] features, Pass pass) {
     Matrix numbers = input.reserve(pass.items(), inputs);
-    for (int item = 0; item < pass.items(); item++) {
-      System.arraycopy(features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs);
-    }
+    pass.forEachItem(
+        2L * inputs,
+        item ->
+            System.arraycopy(
+                features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs));
     for (Layer layer : layers) {
       numbers = layer.forward(numbers, pass);
     }

@@ -91,13 +91,13 @@ public final class SimdNetworkBuilder {
    *
    * @throws IllegalStateException if the layers do not have exactly the given parameters
    */
-  public SimdNetwork build() {
+  public SimdNetwork build(Threads threads) {
     int used = nextParameters().first();
     if (used != parameters.limit()) {
       throw new IllegalStateException(
           "the layers have " + used + " of " + parameters.limit() + " parameters");
     }
-    return new SimdNetwork(parameters, inputs, layers);
+    return new SimdNetwork(parameters, inputs, layers, threads);
   }
 
   private LayerParameters nextParameters() {

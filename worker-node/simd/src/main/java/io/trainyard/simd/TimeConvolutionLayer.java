@@ -148,7 +148,8 @@ final class TimeConvolutionLayer implements Layer {
   }
 
   private Pass ofPatches(Pass pass) {
-    return new Pass(0, pass.items() * shape.outputSteps(), pass.learning(), pass.seed());
+    return new Pass(
+        0, pass.items() * shape.outputSteps(), pass.learning(), pass.seed(), pass.splitter());
   }
 
   private void gather(float[] sequence, int start, float[] patch) {

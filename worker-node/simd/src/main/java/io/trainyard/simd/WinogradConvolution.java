@@ -60,7 +60,7 @@ final class WinogradConvolution implements ConvolutionSums {
           Elementwise.addMultiple(factor, source, transformed.row(channel), filters);
         }
       }
-      weights[point].pack(transformed.whole(), channels, filters);
+      weights[point].pack(transformed.whole(), channels, filters, Splitter.NONE);
     }
   }
 

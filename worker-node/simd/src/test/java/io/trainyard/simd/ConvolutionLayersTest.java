@@ -56,7 +56,7 @@ class ConvolutionLayersTest {
     float[] input = numbers(2 * shape.inputs(), values);
     float[] error = numbers(2 * layers.outputs(), values);
     float[] gradient = new float[parameters.length];
-    Layer.Pass pass = new Layer.Pass(0, 2, true, 0);
+    Layer.Pass pass = new Layer.Pass(0, 2, true, 0, Splitter.NONE);
 
     Matrix output = layers.forward(twoRows(input), pass);
     layers.backward(

@@ -33,7 +33,7 @@ class ElementwiseTest {
     float[] values = new float[VectorWidth.LANES];
     values[0] = Float.NaN;
 
-    Elementwise.relu(values, 1);
+    Elementwise.addBias(values, 1, 0, 0);
     Elementwise.flush(values, 1, 1);
     Elementwise.tanh(values, values, 0, 1);
     Elementwise.logistic(values, values, 0, 1);

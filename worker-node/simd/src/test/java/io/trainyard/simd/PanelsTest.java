@@ -19,10 +19,13 @@ class PanelsTest {
       Matrix left = wholeNumbers(rows, depth, random);
       Matrix right = wholeNumbers(depth, columns, random);
       if (random.nextBoolean()) {
-        panels.pack(right.whole(), depth, columns);
+        panels.pack(right.whole(), depth, columns, Splitter.NONE);
       } else {
         panels.packTransposed(
-            new Matrix().transpose(right.whole(), depth, columns).whole(), columns, depth);
+            new Matrix().transpose(right.whole(), depth, columns).whole(),
+            columns,
+            depth,
+            Splitter.NONE);
       }
       Matrix twice = wholeNumbers(rows, columns, random);
 

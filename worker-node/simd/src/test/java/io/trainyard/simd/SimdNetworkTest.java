@@ -8,7 +8,11 @@ import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The engine's tests compare these networks with DL4J's. */
 class SimdNetworkTest {
@@ -17,8 +21,9 @@ class SimdNetworkTest {
   private final SplittableRandom random = new SplittableRandom(1);
 
   /** A helper must give the same bits as the owner, on any processor and before it is compiled. */
-  @Test
-  void convolutionsGiveTheSameBitsEverywhere() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void convolutionsGiveTheSameBitsEverywhere(int threads) {
     FloatBuffer parameters = FloatBuffer.wrap(numbers(588 + 7600 + 81 * 37 + 38 * 3));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(3, 14, 13));
     builder.addConvolutions(List.of(21, 40));
@@ -26,24 +31,27 @@ class SimdNetworkTest {
     builder.addDropout(0.7);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(), parameters, 3 * 14 * 13)).isEqualTo(-1868867295);
+    assertThat(hashAfterLearning(builder.build(new Backwards(threads)), parameters, 3 * 14 * 13))
+        .isEqualTo(245313452);
   }
 
-  @Test
-  void lstmsGiveTheSameBitsEverywhere() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void lstmsGiveTheSameBitsEverywhere(int threads) {
     FloatBuffer parameters = FloatBuffer.wrap(numbers(4 * 57 * 63 + 4 * 9 * 67 + 30));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(5, 4));
     builder.addLstm(57, false);
     builder.addLstm(9, true);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(), parameters, 20)).isEqualTo(-351814428);
+    assertThat(hashAfterLearning(builder.build(new Backwards(threads)), parameters, 20))
+        .isEqualTo(-351814428);
   }
 
   @Test
   void dropoutKeepsItsShareAndItsMeanAndPassesErrorsOnlyThere() {
     DropoutLayer layer = new DropoutLayer(10_000, 0.8, 1);
-    Layer.Pass pass = new Layer.Pass(0, 2, true, 5);
+    Layer.Pass pass = new Layer.Pass(0, 2, true, 5, Splitter.NONE);
 
     Matrix output = layer.forward(ones(), pass);
     Matrix error = layer.backward(ones(), pass, (parameter, piece, from, length, weights) -> {});
@@ -57,7 +65,8 @@ class SimdNetworkTest {
     assertThat(sum).isCloseTo(10_000, within(200.0));
     assertThat(error.row(0)).startsWith(first);
     assertThat(Arrays.copyOf(output.row(1), 10_000)).isNotEqualTo(first);
-    assertThat(layer.forward(ones(), new Layer.Pass(0, 2, false, 5)).row(0)).containsOnly(1);
+    assertThat(layer.forward(ones(), new Layer.Pass(0, 2, false, 5, Splitter.NONE)).row(0))
+        .containsOnly(1);
   }
 
   /** Without a gradient, the moments would shrink to subnormal numbers and stay there. */
@@ -92,6 +101,14 @@ class SimdNetworkTest {
     }
 
     assertThat(moments.get(1)).isCloseTo(2, within(0.4f));
+  }
+
+  /** Does the last piece first, so that a piece that writes into the next one is noticed. */
+  private record Backwards(int free) implements Threads {
+    @Override
+    public void forEach(int pieces, IntConsumer piece) {
+      IntStream.range(0, pieces).forEach(i -> piece.accept(free == 1 ? i : pieces - 1 - i));
+    }
   }
 
   private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {

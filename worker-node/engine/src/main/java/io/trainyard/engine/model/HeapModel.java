@@ -134,6 +134,6 @@ public final class HeapModel implements PredictingModel {
         new SimdNetworkBuilder(FloatBuffer.wrap(numbers), layout.networkShape());
     ((DenseArchitecture) layout.architecture()).addForPrediction(layers, layout.itemShape());
     layers.addDense(layout.target().outputs(), false);
-    return layers.build();
+    return layers.build(SharedThreads.INSTANCE);
   }
 }

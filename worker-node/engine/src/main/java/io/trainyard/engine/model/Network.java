@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.deeplearning4j.nn.api.Updater;
 import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
@@ -61,6 +62,13 @@ public final class Network implements LearningNetwork {
    */
   public boolean isFast() {
     return computation instanceof SimdComputation;
+  }
+
+  /** The working memory of its layers; empty for DL4J's, whose needs are unknown. */
+  public OptionalLong heapBytes() {
+    return computation instanceof SimdComputation simd
+        ? OptionalLong.of(simd.heapBytes())
+        : OptionalLong.empty();
   }
 
   public NetworkLayout layout() {

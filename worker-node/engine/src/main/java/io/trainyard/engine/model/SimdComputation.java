@@ -80,6 +80,10 @@ final class SimdComputation implements Computation {
     return new Step(loss[0] / batch.items(), target.score(batch, answers));
   }
 
+  long heapBytes() {
+    return layers().heapBytes();
+  }
+
   private OptimizerStep nextStep(Settings settings) {
     boolean decoupled = optimizer.decouplesDecay();
     return new OptimizerStep(

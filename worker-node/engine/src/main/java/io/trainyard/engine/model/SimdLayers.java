@@ -57,7 +57,7 @@ final class SimdLayers {
         return Optional.empty();
       }
     }
-    return Optional.of(builder.build());
+    return Optional.of(builder.build(SharedThreads.INSTANCE));
   }
 
   /** The filters of the pairs of convolution and pooling at the start. */

@@ -221,7 +221,7 @@ class FastPathTest {
     return sum / ours.length;
   }
 
-  private static Hyperparameters settings(String options) throws IOException {
+  static Hyperparameters settings(String options) throws IOException {
     @SuppressWarnings("unchecked")
     Map<String, Object> chosen = Json.read(options.getBytes(StandardCharsets.UTF_8), Map.class);
     return new Hyperparameters(1, 16, 0.001, 3, chosen);

@@ -1,0 +1,84 @@
+package io.trainyard.simd;
+
+import java.util.function.IntConsumer;
+
+/** Divides the work of a layer among threads. */
+final class Splitter {
+  /** Leaves all work on the calling thread. */
+  static final Splitter NONE = new Splitter(new CallingThread());
+
+  /** Costs are in copies of a number. In that time, a core makes so many multiplications. */
+  static final int PRODUCTS_PER_COPY = 8;
+
+  /** About 20 microseconds. Handing over less, with its cache misses, gains nothing. */
+  private static final long LEAST_COST = 100_000;
+
+  /** With several pieces for each thread, a slow core can take fewer. */
+  private static final int PIECES_PER_THREAD = 2;
+
+  private final Threads threads;
+
+  /** Consecutive rows, columns or items. */
+  @FunctionalInterface
+  interface Range {
+    void compute(int from, int to);
+  }
+
+  Splitter(Threads threads) {
+    this.threads = threads;
+  }
+
+  /**
+   * For work whose bits do not depend on where it is cut: the ranges follow the free threads.
+   *
+   * @param step each range starts at a multiple of it
+   * @param costEach of one row, column or item
+   */
+  void split(int length, int step, long costEach, Range range) {
+    int steps = (length + step - 1) / step;
+    long worthwhile = Math.min(steps, length * costEach / LEAST_COST);
+    int free = worthwhile > 1 ? threads.free() : 1;
+    if (free == 1) {
+      range.compute(0, length);
+      return;
+    }
+    int pieces = (int) Math.min(worthwhile, (long) PIECES_PER_THREAD * free);
+    threads.forEach(
+        pieces,
+        i ->
+            range.compute(
+                i * steps / pieces * step, Math.min(length, (i + 1) * steps / pieces * step)));
+  }
+
+  /** For rows that do not depend on each other. */
+  void forEachRow(int rows, long costEach, IntConsumer row) {
+    split(
+        rows,
+        1,
+        costEach,
+        (from, to) -> {
+          for (int i = from; i < to; i++) {
+            row.accept(i);
+          }
+        });
+  }
+
+  /** For pieces that are the same on any number of threads. */
+  void forEach(int pieces, IntConsumer piece) {
+    threads.forEach(pieces, piece);
+  }
+
+  private static final class CallingThread implements Threads {
+    @Override
+    public int free() {
+      return 1;
+    }
+
+    @Override
+    public void forEach(int pieces, IntConsumer piece) {
+      for (int i = 0; i < pieces; i++) {
+        piece.accept(i);
+      }
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.trainyard.simd;
+
+import io.trainyard.simd.UpdateFormula.Numbers;
+
+/**
+ * The working memory of a thread, which all layers share so that it stays in the cache of its core.
+ * It holds nothing from one piece of work to the next.
+ */
+final class Workspace {
+  /** The optimizer's copies fit into the processor's first cache. */
+  static final int UPDATE_BLOCK = 1024;
+
+  private static final ThreadLocal<Workspace> OF_THREAD = ThreadLocal.withInitial(Workspace::new);
+
+  final Matrix block = new Matrix();
+  final Matrix transposed = new Matrix();
+  final Panels panels = new Panels();
+  final float[] sums = new float[UPDATE_BLOCK];
+  final float[] gradients = new float[UPDATE_BLOCK];
+  final Numbers updated =
+      new Numbers(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
+
+  private Workspace() {}
+
+  static Workspace ofThread() {
+    return OF_THREAD.get();
+  }
+}
