@@ -7,6 +7,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.EvaluationResult;
 import java.io.IOException;
@@ -18,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Does the jobs of a training with folds, for its owner or a helper. Not thread-safe. */
+/** Does the jobs of a training with folds, for its owner or a helper, several at a time. */
 public final class FoldLearner {
   /**
    * Of all folds together. The owner holds four numbers for each parameter in its heap, and has up
@@ -26,13 +28,19 @@ public final class FoldLearner {
    */
   public static final long MOST_PARAMETERS = 6_000_000;
 
+  /** The parameters and moments of a job's network, its result, and its best parameters. */
+  private static final int COPIES_OF_PARAMETERS = 8;
+
   private final NetworkLayout layout;
   private final Hyperparameters submitted;
   private final List<Fold> folds;
   private final FoldPlan plan;
   private final String worker;
   private final LongSupplier ticker;
-  private boolean slowLayersUsed;
+  private volatile boolean slowLayersUsed;
+
+  /** The first job shows how much memory one needs. */
+  private volatile long fittingJobs = 1;
 
   /**
    * @param worker named in the results
@@ -91,13 +99,31 @@ public final class FoldLearner {
     return folds.size() * plan.iterationsPerEpoch() * submitted.epochs() < 2 * plan.length();
   }
 
+  /** How many jobs this worker should take at a time. */
+  public int jobsAtOnce() {
+    return (int) Math.min(fittingJobs, ComputeThreads.shared().allowed());
+  }
+
   /**
-   * Does a job.
+   * Does jobs side by side. Threads without a job of their own help with the steps of the others.
    *
-   * @param stopped called before each iteration
+   * @param stopped asked on the calling thread, before each of its iterations and while it waits
    * @return empty if stopped
    */
-  public Optional<FoldResult> learn(FoldJob job, BooleanSupplier stopped) throws IOException {
+  public Optional<List<FoldResult>> learn(List<FoldJob> jobs, BooleanSupplier stopped)
+      throws IOException {
+    return ComputeThreads.shared()
+        .map(jobs.size(), jobs.size(), stopped, (i, relayed) -> learn(jobs.get(i), relayed));
+  }
+
+  /** Jobs may fill a third of the heap; the rest holds the dataset and the states of the folds. */
+  private void measure(Network network) {
+    long copies = layout.parameters() * COPIES_OF_PARAMETERS * Float.BYTES;
+    long room = Runtime.getRuntime().maxMemory() / 3;
+    network.heapBytes().ifPresent(layers -> fittingJobs = Math.max(1, room / (layers + copies)));
+  }
+
+  private Optional<FoldResult> learn(FoldJob job, BooleanSupplier stopped) throws IOException {
     FoldJob.Stretch stretch = job.stretch();
     Hyperparameters now =
         submitted.withEpochs(stretch.epochs()).withLearningRate(stretch.learningRate());
@@ -115,6 +141,7 @@ public final class FoldLearner {
     Optional.ofNullable(start)
         .map(state -> state.progress().losses())
         .ifPresent(loop.explosion()::restore);
+    measure(loop.network());
     TrainingOutcome outcome = loop.runUntilStopped();
     try {
       return recorder.resultOf(outcome, loop);

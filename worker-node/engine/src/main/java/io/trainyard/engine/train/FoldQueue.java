@@ -46,11 +46,11 @@ final class FoldQueue {
     while (jobs.stream().anyMatch(this::isOpen)) {
       Stream<FoldJob> ahead = jobs.stream().flatMap(job -> after(job, likelyNext));
       List<FoldJob> open = Stream.concat(jobs.stream(), ahead).filter(this::isOpen).toList();
-      Optional<FoldResult> result = workers.finishOne(open, stopped);
-      if (result.isEmpty()) {
+      Optional<List<FoldResult>> results = workers.finishSome(open, stopped);
+      if (results.isEmpty()) {
         return Optional.empty();
       }
-      done.put(result.get().report().job(), result.get());
+      results.get().forEach(result -> done.put(result.report().job(), result));
     }
     return Optional.of(
         jobs.stream().map(job -> Objects.requireNonNull(done.remove(job.name()))).toList());

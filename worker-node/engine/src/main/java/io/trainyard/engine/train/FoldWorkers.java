@@ -10,17 +10,18 @@ import java.util.function.BooleanSupplier;
 public interface FoldWorkers extends AutoCloseable {
   /** The training does all its jobs itself. */
   static FoldWorkers only(FoldLearner own) {
-    return (open, stopped) -> own.learn(open.get(0), stopped);
+    return (open, stopped) -> own.learn(open.stream().limit(own.jobsAtOnce()).toList(), stopped);
   }
 
   /**
-   * Gets any one of the jobs done.
+   * Gets at least one of the jobs done.
    *
    * @param open the most urgent first; jobs of earlier calls that are missing here are not needed
    * @param stopped must be asked at least once a second
    * @return empty if stopped
    */
-  Optional<FoldResult> finishOne(List<FoldJob> open, BooleanSupplier stopped) throws IOException;
+  Optional<List<FoldResult>> finishSome(List<FoldJob> open, BooleanSupplier stopped)
+      throws IOException;
 
   /** Withdraws the open jobs. */
   @Override

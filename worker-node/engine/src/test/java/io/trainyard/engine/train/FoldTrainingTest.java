@@ -12,6 +12,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelProvenance;
@@ -29,6 +30,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +47,7 @@ class FoldTrainingTest implements TrainingListener {
   private final List<AppliedSteering> steered = new ArrayList<>();
   private final List<TrainingSnapshot> copies = new ArrayList<>();
   private SteeringSource steering = SteeringSource.none();
+  private ComputeThreads usualThreads = ComputeThreads.shared();
   private long stretch = 12;
 
   @Test
@@ -130,9 +134,20 @@ class FoldTrainingTest implements TrainingListener {
         train(
             job,
             StopSignal.none(),
-            (open, stopped) -> learner.learn(open.get(open.size() - 1), stopped));
+            (open, stopped) -> learner.learn(List.of(open.get(open.size() - 1)), stopped));
 
     assertThat(fingerprint((TrainingOutcome.Finished) outcome)).isEqualTo(expected);
+  }
+
+  @Test
+  void theResultDoesNotDependOnTheThreads() throws IOException {
+    TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1));
+    List<Object> expected = fingerprint(finish(job));
+
+    try (ComputeThreads five = new ComputeThreads(5)) {
+      five.install();
+      assertThat(fingerprint(finish(job))).isEqualTo(expected);
+    }
   }
 
   @ParameterizedTest
@@ -290,6 +305,17 @@ class FoldTrainingTest implements TrainingListener {
     all.put("folds", 3);
     all.put("units", List.of(16));
     return new Hyperparameters(EPOCHS, 32, 0.05, 1, all);
+  }
+
+  /** Some tests count how often the stop signal is asked, which only the calling thread does. */
+  @BeforeEach
+  void useOneThread() {
+    usualThreads = new ComputeThreads(1).install();
+  }
+
+  @AfterEach
+  void restoreThreads() {
+    usualThreads.install().close();
   }
 
   private static TrainingJob job(Map<String, Object> others) {

@@ -105,7 +105,11 @@ public final class EncodedDataset implements SharedJobs {
   }
 
   @Override
-  public void run(String name, Runnable step) {
+  public void run(List<String> names, Runnable step) {
+    names.forEach(name -> run(name, step));
+  }
+
+  private void run(String name, Runnable step) {
     EncodingJob job = named(name);
     byte[] records = encode(job, step);
     retry.call(

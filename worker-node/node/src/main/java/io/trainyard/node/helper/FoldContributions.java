@@ -5,6 +5,7 @@ import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.engine.train.FoldResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -34,12 +35,15 @@ final class FoldContributions {
     exchangeNanos += nanoTime.getAsLong() - since;
   }
 
-  RunWorkers add(FoldResult.Report report) {
+  /** Takes results that have come together; the first one counts the time of all. */
+  RunWorkers add(List<FoldResult.Report> reports) {
     long now = nanoTime.getAsLong();
-    latest.add(new Job(report.worker(), report.items(), now - lastResult, exchangeNanos));
-    lastResult = now;
-    exchangeNanos = 0;
-    if (latest.size() > JOBS) {
+    for (FoldResult.Report report : reports) {
+      latest.add(new Job(report.worker(), report.items(), now - lastResult, exchangeNanos));
+      lastResult = now;
+      exchangeNanos = 0;
+    }
+    while (latest.size() > JOBS || (latest.size() > 1 && latest.element().nanos() == 0)) {
       latest.remove();
     }
     double nanos = Math.max(1, latest.stream().mapToLong(Job::nanos).sum());

@@ -6,6 +6,10 @@ import io.trainyard.engine.train.FoldResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,26 +53,39 @@ public final class FoldHelp implements SharedJobs {
     }
   }
 
-  /** A job whose start is gone is left to the owner, who has it. */
   @Override
-  public void run(String name, Runnable step) {
-    store
-        .job(name)
-        .flatMap(job -> learn(Objects.requireNonNull(learner), job, () -> false, step, nanoTime))
-        .ifPresent(result -> store.putResult(name, result));
+  public int atOnce() {
+    return Objects.requireNonNull(learner).jobsAtOnce();
   }
 
-  /** Does a job, and calls the step a few times a second. Returns empty if stopped. */
-  static Optional<FoldResult> learn(
+  /** A job whose start is gone is left to the owner, who has it. */
+  @Override
+  public void run(List<String> names, Runnable step) {
+    Map<String, FoldJob> jobs = new LinkedHashMap<>();
+    names.forEach(name -> store.job(name).ifPresent(job -> jobs.put(name, job)));
+    Iterator<FoldResult> results =
+        learn(
+                Objects.requireNonNull(learner),
+                List.copyOf(jobs.values()),
+                () -> false,
+                step,
+                nanoTime)
+            .orElseThrow(HelpStoppedException::new)
+            .iterator();
+    jobs.keySet().forEach(name -> store.putResult(name, results.next()));
+  }
+
+  /** Does jobs, and calls the step a few times a second. Returns empty if stopped. */
+  static Optional<List<FoldResult>> learn(
       FoldLearner learner,
-      FoldJob job,
+      List<FoldJob> jobs,
       BooleanSupplier stopped,
       Runnable step,
       LongSupplier nanoTime) {
     AtomicLong lastStep = new AtomicLong(nanoTime.getAsLong());
     try {
       return learner.learn(
-          job,
+          jobs,
           () -> {
             if (nanoTime.getAsLong() - lastStep.get() >= STEP_NANOS) {
               step.run();

@@ -3,7 +3,6 @@ package io.trainyard.node.helper;
 import io.lettuce.core.RedisException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -63,28 +62,35 @@ public final class JobHelper implements JobHelp {
   }
 
   private boolean doNext(SharedJobs jobs, BooleanSupplier stopped) {
-    Optional<String> next =
-        unfinished().stream().filter(jobs::contains).filter(board::claim).findFirst();
-    next.ifPresent(job -> run(jobs, job, stopped));
-    return next.isPresent();
+    List<String> claimed =
+        unfinished().stream()
+            .filter(jobs::contains)
+            .filter(board::claim)
+            .limit(jobs.atOnce())
+            .toList();
+    if (!claimed.isEmpty()) {
+      run(jobs, claimed, stopped);
+    }
+    return !claimed.isEmpty();
   }
 
-  private void run(SharedJobs jobs, String job, BooleanSupplier stopped) {
+  private void run(SharedJobs jobs, List<String> claimed, BooleanSupplier stopped) {
     try {
-      if (jobs.doneBy(job).isEmpty()) {
+      List<String> open = claimed.stream().filter(job -> jobs.doneBy(job).isEmpty()).toList();
+      if (!open.isEmpty()) {
         jobs.run(
-            job,
+            open,
             () -> {
               step(stopped);
-              board.claim(job);
+              open.forEach(board::claim);
             });
       }
-      finished.add(job);
+      finished.addAll(claimed);
     } catch (RedisException e) {
       // A release would wait for Redis once more.
       throw e;
     } catch (RuntimeException e) {
-      board.release(job);
+      claimed.forEach(board::release);
       throw e;
     }
   }

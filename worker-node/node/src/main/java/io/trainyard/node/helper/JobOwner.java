@@ -1,7 +1,9 @@
 package io.trainyard.node.helper;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -100,35 +102,40 @@ public final class JobOwner {
     return open.stream().limit(JobBoard.MOST_POSTED).toList();
   }
 
-  /** Notes what others have done, and does the first free job. Returns whether there was one. */
+  /** Notes what others have done, and does the first free jobs. Returns whether there was one. */
   private boolean doNext() {
-    for (String job : next()) {
+    List<String> claimed = new ArrayList<>();
+    int wanted = jobs.atOnce();
+    for (Iterator<String> next = next().iterator(); next.hasNext() && claimed.size() < wanted; ) {
+      String job = next.next();
       Optional<String> worker = jobs.doneBy(job);
       if (worker.isPresent()) {
         done(job, worker.get());
       } else if (claim(job)) {
-        run(job);
-        done(job, board.worker());
-        return true;
+        claimed.add(job);
       }
     }
-    return false;
+    if (!claimed.isEmpty()) {
+      run(claimed);
+      claimed.forEach(job -> done(job, board.worker()));
+    }
+    return !claimed.isEmpty();
   }
 
   private boolean claim(String job) {
     return redis.ask(() -> board.claim(job)).orElse(true);
   }
 
-  private void run(String job) {
+  private void run(List<String> claimed) {
     try {
       jobs.run(
-          job,
+          claimed,
           () -> {
             step();
-            claim(job);
+            claimed.forEach(this::claim);
           });
     } catch (RuntimeException e) {
-      redis.run(() -> board.release(job));
+      redis.run(() -> claimed.forEach(board::release));
       throw e;
     }
   }

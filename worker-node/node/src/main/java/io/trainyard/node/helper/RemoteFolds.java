@@ -46,24 +46,22 @@ public final class RemoteFolds implements FoldWorkers {
   }
 
   @Override
-  public Optional<FoldResult> finishOne(List<FoldJob> wanted, BooleanSupplier isStopped) {
+  public Optional<List<FoldResult>> finishSome(List<FoldJob> wanted, BooleanSupplier isStopped) {
     stopped = isStopped;
     open.clear();
     wanted.forEach(job -> open.put(store.nameOf(job), job));
-    results.keySet().retainAll(open.keySet());
+    results.clear();
     try {
-      if (results.isEmpty()) {
-        long from = nanoTime.getAsLong();
-        updateStore();
-        contributions.exchanged(from);
-        owner.finishAny(List.copyOf(open.keySet()));
-      }
+      long from = nanoTime.getAsLong();
+      updateStore();
+      contributions.exchanged(from);
+      owner.finishAny(List.copyOf(open.keySet()));
     } catch (HelpStoppedException e) {
       return Optional.empty();
     }
-    FoldResult result = Objects.requireNonNull(results.remove(results.keySet().iterator().next()));
-    onMeasured.accept(contributions.add(result.report()));
-    return Optional.of(result);
+    onMeasured.accept(
+        contributions.add(results.values().stream().map(FoldResult::report).toList()));
+    return Optional.of(List.copyOf(results.values()));
   }
 
   private void updateStore() {
@@ -108,11 +106,20 @@ public final class RemoteFolds implements FoldWorkers {
     }
 
     @Override
-    public void run(String job, Runnable step) {
-      results.put(
-          job,
-          FoldHelp.learn(learner, Objects.requireNonNull(open.get(job)), stopped, step, nanoTime)
-              .orElseThrow(HelpStoppedException::new));
+    public int atOnce() {
+      return learner.jobsAtOnce();
+    }
+
+    @Override
+    public void run(List<String> names, Runnable step) {
+      List<FoldJob> jobs =
+          names.stream().map(name -> Objects.requireNonNull(open.get(name))).toList();
+      List<FoldResult> done =
+          FoldHelp.learn(learner, jobs, stopped, step, nanoTime)
+              .orElseThrow(HelpStoppedException::new);
+      for (int i = 0; i < names.size(); i++) {
+        results.put(names.get(i), done.get(i));
+      }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,12 +22,17 @@ public interface SharedJobs extends AutoCloseable {
    */
   void prepare(Runnable step);
 
+  /** How many jobs this worker takes at a time, after {@link #prepare}. */
+  default int atOnce() {
+    return 1;
+  }
+
   /**
-   * Does a job and stores its result.
+   * Does jobs and stores their results.
    *
    * @param step called about every second; throws to stop
    */
-  void run(String job, Runnable step);
+  void run(List<String> jobs, Runnable step);
 
   /** Frees what {@link #prepare} has loaded. */
   @Override

@@ -52,12 +52,12 @@ class FoldStoreTest {
               String name = store.nameOf(open.get(0));
               store.putJob(open.get(0));
               FoldJob job = store.job(name).orElseThrow();
-              store.putResult(name, learner.learn(job, stopped).orElseThrow());
+              store.putResult(name, learner.learn(List.of(job), stopped).orElseThrow().get(0));
               assertThat(job).isEqualTo(open.get(0));
               assertThat(store.workerOf(name)).contains("helper");
               Optional<FoldResult> result = store.result(name);
               store.delete(name);
-              return result;
+              return result.map(List::of);
             });
 
     assertThat(exchanged).isEqualTo(direct);
@@ -68,7 +68,8 @@ class FoldStoreTest {
   void aResultIsMissingIfAnyPartIsEvicted() throws IOException {
     FoldJob job = new FoldJob(0, new FoldJob.Stretch(0, 4, 3, 0.01), null);
     String name = store.nameOf(job);
-    store.putResult(name, learner(training(8)).learn(job, () -> false).orElseThrow());
+    store.putResult(
+        name, learner(training(8)).learn(List.of(job), () -> false).orElseThrow().get(0));
     Map<String, byte[]> parts = Map.copyOf(exchange.values);
 
     assertThat(store.result(name)).isPresent();
