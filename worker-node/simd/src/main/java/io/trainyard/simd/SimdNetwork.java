@@ -78,12 +78,16 @@ public final class SimdNetwork {
     float[] result = new float[items * outputs];
     for (int first = 0; first < items; first += sliceItems) {
       Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0, splitter);
-      Matrix output = forward(features, pass);
-      for (int item = 0; item < pass.items(); item++) {
-        System.arraycopy(output.row(item), 0, result, (first + item) * outputs, outputs);
-      }
+      splitter.asOnePiece(() -> predictSlice(features, pass, result, outputs));
     }
     return result;
+  }
+
+  private void predictSlice(float[] features, Pass pass, float[] result, int outputs) {
+    Matrix output = forward(features, pass);
+    for (int item = 0; item < pass.items(); item++) {
+      System.arraycopy(output.row(item), 0, result, (pass.firstItem() + item) * outputs, outputs);
+    }
   }
 
   /**
@@ -102,12 +106,18 @@ public final class SimdNetwork {
     GradientSum sum = new GradientSum(memory.gradient());
     for (int first = 0; first < items; first += sliceItems) {
       Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed, splitter);
-      Matrix output = forward(features, pass);
-      for (int item = 0; item < pass.items(); item++) {
-        error.compute(first + item, output.row(item));
-      }
-      backward(output, pass, sum.ofSlice(first == 0, first + sliceItems >= items, update));
+      GradientReceiver gradient = sum.ofSlice(first == 0, first + sliceItems >= items, update);
+      splitter.asOnePiece(() -> learnSlice(features, pass, error, gradient));
     }
+  }
+
+  private void learnSlice(
+      float[] features, Pass pass, OutputError error, GradientReceiver gradient) {
+    Matrix output = forward(features, pass);
+    for (int item = 0; item < pass.items(); item++) {
+      error.compute(pass.firstItem() + item, output.row(item));
+    }
+    backward(output, pass, gradient);
   }
 
   private Matrix forward(float[] features, Pass pass) {

@@ -68,6 +68,11 @@ final class Splitter {
     threads.forEach(pieces, piece);
   }
 
+  /** Lets the calling thread count as busy also between its ranges, and if there are none. */
+  void asOnePiece(Runnable work) {
+    threads.forEach(1, only -> work.run());
+  }
+
   private static final class CallingThread implements Threads {
     @Override
     public int free() {

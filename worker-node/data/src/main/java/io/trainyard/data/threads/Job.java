@@ -29,8 +29,8 @@ final class Job {
     this.unfinished = new CountDownLatch(pieces);
   }
 
-  boolean wantsThread() {
-    return next.get() < pieces && threads.get() < mostThreads;
+  int wantedThreads() {
+    return Math.max(0, Math.min(pieces - next.get(), mostThreads - threads.get()));
   }
 
   /** Those that work on it, with the caller. */

@@ -55,7 +55,7 @@ final class Pool {
   }
 
   private void share(Job job) {
-    boolean offered = job.wantsThread() && jobs.add(job);
+    boolean offered = job.wantedThreads() > 0 && jobs.add(job);
     if (offered) {
       job.attempt(this::wakeIfNeeded);
     }
@@ -67,19 +67,28 @@ final class Pool {
     }
   }
 
-  /** Wakes one thread, which wakes the next one if it leaves work over. */
+  /** Wakes a thread for each free core. Beyond the cores, each woken thread wakes the next one. */
   private void wakeIfNeeded() {
-    if (closed || spinning.get() > 0 || wakeUps.availablePermits() > 0 || !hasWork()) {
-      return;
+    int wanted = 0;
+    for (Job job : jobs) {
+      wanted += job.wantedThreads();
     }
-    int number =
-        sleeping.get() > 0 ? limit : started.getAndUpdate(count -> Math.min(limit, count + 1));
-    if (number < limit) {
-      Thread thread = new Thread(this::work, "compute-" + (number + 1));
+    int working = budget.working();
+    int room = Math.min(budget.allowed() - working, Math.max(1, PROCESSORS - working));
+    int coming = spinning.get() + Math.min(wakeUps.availablePermits(), sleeping.get());
+    for (int i = coming; i < Math.min(wanted, room) && !closed; i++) {
+      wakeOne();
+    }
+  }
+
+  /** If all threads are awake, each looks for work before it sleeps. */
+  private void wakeOne() {
+    if (sleeping.get() > wakeUps.availablePermits()) {
+      wakeUps.release();
+    } else if (started.getAndUpdate(count -> Math.min(limit, count + 1)) < limit) {
+      Thread thread = new Thread(this::work, "compute");
       thread.setDaemon(true);
       thread.start();
-    } else {
-      wakeUps.release();
     }
   }
 
@@ -97,7 +106,8 @@ final class Pool {
   }
 
   private boolean spinForWork() {
-    boolean hasCore = spinning.incrementAndGet() + budget.working() <= PROCESSORS;
+    boolean hasCore =
+        spinning.incrementAndGet() + budget.working() <= Math.min(PROCESSORS, budget.allowed());
     boolean found = hasCore && spinUntil(this::hasWork);
     spinning.decrementAndGet();
     return found;
@@ -120,7 +130,7 @@ final class Pool {
   private @Nullable Job neediest() {
     Job found = null;
     for (Job job : jobs) {
-      if (job.wantsThread() && (found == null || job.threads() < found.threads())) {
+      if (job.wantedThreads() > 0 && (found == null || job.threads() < found.threads())) {
         found = job;
       }
     }
