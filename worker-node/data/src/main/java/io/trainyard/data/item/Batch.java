@@ -1,5 +1,8 @@
 package io.trainyard.data.item;
 
+import io.trainyard.data.threads.ComputeThreads;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Batch {
+  /** Copying fewer numbers takes less time than handing them to another thread. */
+  private static final int LEAST_NUMBERS_OF_PIECE = 16_000;
+
   private final int capacity;
   private final int[] featureOrder;
   private final float[] features;
@@ -15,6 +21,9 @@ public final class Batch {
   private @Nullable PictureAugmenter augmenter;
   private int limit;
   private int items;
+  private final List<Source> uncopied = new ArrayList<>();
+
+  private record Source(Chunk chunk, int index) {}
 
   /** Takes, for each input of the network, the index of the item's number that it reads. */
   public Batch(int capacity, int[] featureOrder) {
@@ -47,14 +56,50 @@ public final class Batch {
   }
 
   public void add(Chunk chunk, int index) {
-    int offset = items * featureOrder.length;
-    if (augmenter == null) {
-      chunk.copyItem(index, featureOrder, features, offset);
-    } else {
-      augmenter.copyItem(chunk, index, featureOrder, features, offset);
-    }
+    addLater(chunk, index);
+    copyAdded();
+  }
+
+  /** Adds an item whose numbers the next {@link #copyAdded} copies. */
+  void addLater(Chunk chunk, int index) {
+    uncopied.add(new Source(chunk, index));
     addLabel(chunk, index);
     items++;
+  }
+
+  /** Copies and augments the items on the free threads. */
+  void copyAdded() {
+    int count = uncopied.size();
+    long worthwhile = (long) count * featureOrder.length / LEAST_NUMBERS_OF_PIECE;
+    ComputeThreads threads = ComputeThreads.shared();
+    int pieces = count > 1 ? (int) Math.min(worthwhile, threads.free()) : 1;
+    PictureAugmenter first = augmenter;
+    if (pieces <= 1) {
+      copy(0, count, first);
+    } else {
+      threads.forEach(
+          pieces,
+          i -> {
+            int from = i * count / pieces;
+            copy(from, (i + 1) * count / pieces, first == null ? null : first.after(from));
+          });
+      if (first != null) {
+        first.skip(count);
+      }
+    }
+    uncopied.clear();
+  }
+
+  private void copy(int from, int to, @Nullable PictureAugmenter changing) {
+    for (int i = from; i < to; i++) {
+      Source source = uncopied.get(i);
+      int offset = (items - uncopied.size() + i) * featureOrder.length;
+      if (changing == null) {
+        source.chunk.copyItem(source.index, featureOrder, features, offset);
+      } else {
+        changing.copyItem(source.chunk, source.index, featureOrder, features, offset);
+      }
+    }
   }
 
   private void addLabel(Chunk chunk, int index) {

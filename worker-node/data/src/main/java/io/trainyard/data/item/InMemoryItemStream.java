@@ -36,6 +36,7 @@ final class InMemoryItemStream implements ItemStream {
       adder.accept(batch, order.applyAsInt(position));
       position++;
     }
+    batch.copyAdded();
     return batch.items() > 0;
   }
 

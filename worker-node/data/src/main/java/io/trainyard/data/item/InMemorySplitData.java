@@ -49,7 +49,7 @@ public final class InMemorySplitData implements SplitData {
   }
 
   void add(Batch batch, int index) {
-    batch.add(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
+    batch.addLater(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
   }
 
   double label(int index) {

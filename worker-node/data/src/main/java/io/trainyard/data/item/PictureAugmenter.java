@@ -39,6 +39,29 @@ public final class PictureAugmenter {
     this.changed = new float[shape.size()];
   }
 
+  private PictureAugmenter(PictureAugmenter other) {
+    this.augmentation = other.augmentation;
+    this.seed = other.seed;
+    this.rows = other.rows;
+    this.columns = other.columns;
+    this.channels = other.channels;
+    this.original = new float[other.original.length];
+    this.changed = new float[other.changed.length];
+    this.epochSeed = other.epochSeed;
+    this.position = other.position;
+  }
+
+  /** An augmenter for another thread, which starts so many items later. */
+  PictureAugmenter after(int items) {
+    PictureAugmenter later = new PictureAugmenter(this);
+    later.skip(items);
+    return later;
+  }
+
+  void skip(int items) {
+    position += items;
+  }
+
   /** Must be called before the items from a position on; positions count from 0. */
   public void moveTo(int epoch, long firstPosition) {
     epochSeed = SeedMixer.mix(seed, epoch);

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.threads.ComputeThreads;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +45,31 @@ class PictureAugmenterTest {
       mirrored += same ? 0 : 1;
     }
     assertThat(mirrored).isBetween(PICTURES / 3, 2 * PICTURES / 3);
+  }
+
+  @Test
+  void aBatchOnSeveralThreadsHasThePicturesOfItsPositions() throws IOException {
+    ItemShape shape = ItemShape.of(SIDE, SIDE);
+    Chunk chunk = chunk(shape, bytes(PictureAugmenterTest::rising));
+    List<float[]> expected = change(ALL, PictureAugmenterTest::rising);
+    PictureAugmenter augmenter = new PictureAugmenter(ALL, shape, 7);
+    augmenter.moveTo(1, 0);
+    Batch batch = new Batch(PICTURES / 2, IntStream.range(0, shape.size()).toArray());
+    batch.augmentWith(augmenter);
+    List<float[]> changed = new ArrayList<>();
+
+    ComputeThreads before = new ComputeThreads(5).install();
+    try (ItemStream items = new InMemorySplitData(Collections.nCopies(PICTURES, chunk)).inOrder()) {
+      while (items.next(batch)) {
+        for (int at = 0; at < batch.features().length; at += shape.size()) {
+          changed.add(Arrays.copyOfRange(batch.features(), at, at + shape.size()));
+        }
+      }
+    } finally {
+      before.install().close();
+    }
+
+    assertThat(changed).containsExactlyElementsOf(expected);
   }
 
   @Test
