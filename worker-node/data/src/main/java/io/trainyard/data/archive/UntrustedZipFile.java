@@ -97,7 +97,7 @@ public final class UntrustedZipFile implements AutoCloseable {
     }
   }
 
-  /** Returns the unpacked bytes of a file. */
+  /** Returns the unpacked bytes of a file. Several threads may do so at once. */
   public InputStream open(ZipEntry entry) throws IOException {
     return zip.getInputStream(entry);
   }

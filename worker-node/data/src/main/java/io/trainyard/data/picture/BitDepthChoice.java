@@ -2,7 +2,9 @@ package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
 import java.io.IOException;
@@ -33,22 +35,21 @@ final class BitDepthChoice {
   }
 
   private static int brightest(PictureArchive archive, int pictures) throws IOException {
+    return PictureBatches.sample(archive, pictures, BitDepthChoice::brightestOf).stream()
+        .reduce(0, Math::max);
+  }
+
+  private static int brightestOf(PictureArchive.Picture picture)
+      throws IOException, UnreadablePictureException {
     PicturePreparation plain = new PicturePreparation(PictureStaging.FIT);
-    int[] brightest = {0};
-    archive.forSome(
-        pictures,
-        picture -> {
-          try {
-            byte[] file = picture.unpack();
-            // Converters spread the values of HEIC and AVIF files themselves.
-            if (!HeifFile.matches(file)) {
-              int own = PictureDecoder.decode(file, plain, picture.pixelLimit()).brightest();
-              brightest[0] = Math.max(brightest[0], own);
-            }
-          } catch (UnreadablePictureException e) {
-            // Reported when the pictures are read.
-          }
-        });
-    return brightest[0];
+    // Converters spread the values of HEIC and AVIF files themselves.
+    return PictureMemory.withFile(
+        picture.bytes(),
+        picture::unpack,
+        file ->
+            HeifFile.matches(file)
+                ? 0
+                : PictureDecoder.decode(
+                    file, plain, picture.pixelLimit(), DecodedPicture::brightest));
   }
 }

@@ -2,11 +2,11 @@ package io.trainyard.data.picture;
 
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +30,18 @@ final class ItemSizeChoice {
 
   /** Chooses by some pictures of the archive; empty if none of them can be read. */
   static Optional<Size> choose(PictureArchive archive) throws IOException {
-    List<Size> sizes = new ArrayList<>();
-    archive.forSome(
-        SAMPLES,
-        picture -> {
-          try {
-            PictureDecoder.Header header = PictureDecoder.readHeader(picture.unpack());
-            sizes.add(new Size(header.rows(), header.columns()));
-          } catch (UnreadablePictureException e) {
-            // Reported when the pictures are read.
-          }
-        });
+    List<Size> sizes =
+        PictureBatches.sample(
+            archive,
+            SAMPLES,
+            picture ->
+                PictureMemory.withFile(picture.bytes(), picture::unpack, ItemSizeChoice::of));
     return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
+  }
+
+  private static Size of(byte[] file) throws UnreadablePictureException {
+    PictureDecoder.Header header = PictureDecoder.readHeader(file);
+    return new Size(header.rows(), header.columns());
   }
 
   static Size choose(List<Size> sizes, int pictures) {

@@ -3,8 +3,12 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.picture.PictureStaging.Fitted;
+import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.LabelChoice;
 import io.trainyard.data.picture.folder.PictureArchive;
@@ -26,7 +30,8 @@ import java.util.stream.Collectors;
 
 /**
  * Reads a zip archive of pictures. Files that are not valid pictures are left out and reported.
- * Holds a few pictures in memory, whatever the archive's size. Blocking; not thread-safe.
+ * Decodes on all free threads, with bounded memory, whatever the archive's size. Blocking; not
+ * thread-safe.
  */
 public final class PictureDatasetReader {
   private static final int MAX_NAMED = 3;
@@ -78,8 +83,7 @@ public final class PictureDatasetReader {
 
   private void read(DatasetFile file, boolean allTest) throws IOException {
     List<String> knownClasses = staging.classes().sortedNames();
-    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label);
-        ConversionQueue queue = new ConversionQueue()) {
+    try (PictureArchive archive = PictureArchive.open(file, folder, knownClasses, label)) {
       if (!allTest) {
         pictures.prepareFor(archive).ifPresent(notes::add);
         archive.numberName().ifPresent(pictures::labelWithNumbers);
@@ -87,43 +91,41 @@ public final class PictureDatasetReader {
         label = label.with(pictures.hasNumbers() ? LabelKind.NUMBER : LabelKind.CLASSES);
       }
       String archiveName = allTest ? file.name() + "/" : "";
-      notes.addAll(
-          archive.forEach(
-              picture ->
-                  unpack(picture, queue, source -> add(picture, source, allTest, archiveName))));
-      queue.finish();
+      PictureBatches<Optional<Fitted>> batches =
+          new PictureBatches<>(
+              pictures::batchSize,
+              this::fit,
+              (picture, item) -> add(picture, item, allTest, archiveName),
+              this::leaveOut);
+      notes.addAll(archive.forEach(batches));
+      batches.finish();
     }
   }
 
-  private void unpack(
-      PictureArchive.Picture picture, ConversionQueue queue, ConversionQueue.Receiver receiver)
-      throws IOException {
-    try {
-      byte[] file = picture.unpack();
-      // Other files without an ending are texts such as LICENSE.
-      if (picture.path().hasEnding() || !PictureDecoder.isUnknown(file)) {
-        queue.add(file, receiver);
-      }
-    } catch (UnreadablePictureException e) {
-      leaveOut(picture, e);
-    }
+  /** Empty for other files without an ending, which are texts such as LICENSE. */
+  private Optional<Fitted> fit(PictureArchive.Picture picture)
+      throws IOException, UnreadablePictureException {
+    return PictureMemory.withConvertedFile(
+        picture.bytes(),
+        picture::unpack,
+        file -> HeifPictures.convert(file, HeifConverter.INSTALLED),
+        file ->
+            picture.path().hasEnding() || !PictureDecoder.isUnknown(file)
+                ? Optional.of(
+                    PictureDecoder.decode(
+                        file, pictures.preparation(), picture.pixelLimit(), pictures::fit))
+                : Optional.empty());
   }
 
   private void add(
-      PictureArchive.Picture picture,
-      ConversionQueue.Source source,
-      boolean allTest,
-      String archiveName)
+      PictureArchive.Picture picture, Optional<Fitted> item, boolean allTest, String archiveName)
       throws IOException {
-    try {
+    if (item.isPresent()) {
       pictures.add(
           allTest ? DestinationSplit.TEST : picture.place().split(),
           picture.place().className().orElseThrow(),
-          PictureDecoder.decode(source.file(), pictures.preparation(), picture.pixelLimit())
-              .pixels(),
+          item.get(),
           ItemOrigin.ofFile(archiveName + picture.path().whole()));
-    } catch (UnreadablePictureException e) {
-      leaveOut(picture, e);
     }
   }
 

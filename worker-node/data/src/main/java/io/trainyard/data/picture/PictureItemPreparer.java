@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.heif.HeifFile;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
@@ -12,21 +11,19 @@ import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.picture.file.PictureMemory;
+import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.staging.DatasetFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Converts pictures, or the numbers of their pixels, for one request. */
+/** Converts pictures, or the numbers of their pixels, for one request. Thread-safe. */
 final class PictureItemPreparer implements ItemPreparer {
   private static final int WHITE = 255;
-
-  /** A decoded picture can take 100 MB, so only one is decoded at a time. */
-  private static final Object DECODING = new Object();
-
-  /** Bounds the memory of converters. It is taken before DECODING, never within it. */
-  private static final Object CONVERTING = new Object();
 
   private final ItemShape shape;
   private final PicturePreparation preparation;
@@ -72,23 +69,18 @@ final class PictureItemPreparer implements ItemPreparer {
   }
 
   private PreparedItem decode(Item.Picture picture) {
-    synchronized (DECODING) {
-      byte[] file = picture.file(PictureUse.MAX_STORED_FILE_BYTES);
-      if (!HeifFile.matches(file)) {
-        return decode(file, picture);
-      }
-    }
-    synchronized (CONVERTING) {
-      // It is read again, so that those that wait take no memory.
-      return decode(heifConversion.apply(picture.file(PictureUse.MAX_STORED_FILE_BYTES)), picture);
-    }
-  }
-
-  private PreparedItem decode(byte[] file, Item.Picture picture) {
-    synchronized (DECODING) {
+    try {
       PredictionItem made =
-          PredictionItem.of(file, shape, preparation, picture.invert(), picture.fit());
+          PictureMemory.withConvertedFile(
+              picture.bytes(),
+              () -> picture.file(PictureUse.MAX_STORED_FILE_BYTES),
+              heifConversion::apply,
+              file -> PredictionItem.of(file, shape, preparation, picture.invert(), picture.fit()));
       return new PreparedItem(content(made.item()), made.use(), List.of());
+    } catch (UnreadablePictureException e) {
+      throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

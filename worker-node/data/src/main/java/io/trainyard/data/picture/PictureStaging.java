@@ -13,6 +13,7 @@ import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.PictureOptions.Size;
 import io.trainyard.data.picture.file.ChannelPixels;
+import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.folder.PictureArchive;
 import io.trainyard.data.split.FileArrangement;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /** Brings pictures to one size, stages them, and finds out how they are prepared. */
 final class PictureStaging {
   static final Fit FIT = Fit.PAD;
+
+  private static final long BATCH_BYTES = 16L << 20;
 
   private final ItemStaging staging;
   private final PictureOptions options;
@@ -85,17 +88,40 @@ final class PictureStaging {
     return new PicturePreparation(FIT, white);
   }
 
-  void add(DestinationSplit split, String className, RgbPixels picture, ItemOrigin origin)
-      throws IOException {
-    Size own = new Size(picture.rows(), picture.columns());
+  /** A picture in the size of the items. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Fitted(byte[] pixels, Size size, boolean scaled, boolean coloured, boolean lightOnDark) {}
+
+  /** How many pictures may be fitted before they are added. Without a size, the first decides. */
+  int batchSize() {
     if (size == null) {
-      size = ItemSizeChoice.choose(List.of(own), 1);
+      return 1;
     }
-    scaled += own.equals(size) ? 0 : 1;
-    RgbPixels item = PictureScaling.fit(FIT, size, picture);
-    coloured |= item.isColoured();
-    lightOnDark &= !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item));
-    byte[] pixels = options.grey() ? item.grey() : item.rgb();
+    long fitting = BATCH_BYTES / RgbPixels.CHANNELS / size.rows() / size.columns();
+    return (int) Math.max(1, Math.min(PictureBatches.MAX_PICTURES, fitting));
+  }
+
+  /** Changes nothing, so several threads may call it while no picture is added. */
+  Fitted fit(DecodedPicture decoded) {
+    RgbPixels picture = decoded.pixels();
+    Size own = new Size(picture.rows(), picture.columns());
+    Size used = size == null ? ItemSizeChoice.choose(List.of(own), 1) : size;
+    RgbPixels item = PictureScaling.fit(FIT, used, picture);
+    return new Fitted(
+        options.grey() ? item.grey() : item.rgb(),
+        used,
+        !own.equals(used),
+        item.isColoured(),
+        !DrawingItemConverter.hasLightBorder(ChannelPixels.grey(item)));
+  }
+
+  void add(DestinationSplit split, String className, Fitted item, ItemOrigin origin)
+      throws IOException {
+    size = item.size();
+    scaled += item.scaled() ? 1 : 0;
+    coloured |= item.coloured();
+    lightOnDark &= item.lightOnDark();
+    byte[] pixels = item.pixels();
     if (numberName == null) {
       staging.add(split, className, pixels, origin);
     } else {

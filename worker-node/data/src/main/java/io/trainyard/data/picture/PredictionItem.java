@@ -12,6 +12,7 @@ import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import java.util.function.Function;
 
 /**
  * A picture converted to an item for a prediction, in the same way as the training pictures of the
@@ -41,10 +42,13 @@ public record PredictionItem(byte[] item, PictureUse use) {
     boolean drawing =
         preparation.fit() == PicturePreparation.Fit.DRAWING || (fit == Fit.INK && channels == 1);
     PicturePreparation.Fit used = drawing ? PicturePreparation.Fit.DRAWING : preparation.fit();
-    DecodedPicture picture = decode(file, new PicturePreparation(used, preparation.white()));
-    return drawing
-        ? DrawingItemConverter.prepare(picture, shape, invert, fit)
-        : prepare(picture, shape, used, invert == Invert.YES);
+    return decode(
+        file,
+        new PicturePreparation(used, preparation.white()),
+        picture ->
+            drawing
+                ? DrawingItemConverter.prepare(picture, shape, invert, fit)
+                : prepare(picture, shape, used, invert == Invert.YES));
   }
 
   /** Turns HEIC or AVIF into JPEG or PNG with an installed program, which can take long. */
@@ -56,9 +60,12 @@ public record PredictionItem(byte[] item, PictureUse use) {
     }
   }
 
-  private static DecodedPicture decode(byte[] file, PicturePreparation preparation) {
+  private static PredictionItem decode(
+      byte[] file,
+      PicturePreparation preparation,
+      Function<DecodedPicture, PredictionItem> reduce) {
     try {
-      return PictureDecoder.decode(file, preparation, PictureDecoder.HeaderCheck.NONE);
+      return PictureDecoder.decode(file, preparation, PictureDecoder.HeaderCheck.NONE, reduce);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(String.valueOf(e.getMessage()), e);
     }

@@ -8,6 +8,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.threads.ComputeThreads;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,6 +41,7 @@ final class PictureLimitsMain {
   }
 
   public static void main(String[] arguments) throws IOException {
+    new ComputeThreads(16).install();
     PictureLimitsMain limits = new PictureLimitsMain(Path.of(arguments[0]));
     ask("640 million pixels", png(32_000, 20_000));
     ask("160 million pixels of WebP", webp(12_800, 12_500));
@@ -51,6 +53,7 @@ final class PictureLimitsMain {
     limits.add("a file of 320 MB", new byte[MEGABYTE], new int[] {320, 1});
     limits.add("640 MB in all", new byte[MEGABYTE], equal(22, 30));
     limits.add("10 billion pixels in all", png(10_000, 6_000), equal(170, 1));
+    limits.addPhotos("16 photos on 16 threads", 16);
     limits.addManyEntries("5 million entries", 5_000_000);
   }
 
@@ -89,6 +92,16 @@ final class PictureLimitsMain {
         zip.closeEntry();
       }
     }
+    read(name);
+  }
+
+  /** Each takes 20 MB while it is decoded. */
+  private void addPhotos(String name, int count) throws IOException {
+    PictureArchiveBuilder photos = new PictureArchiveBuilder();
+    byte[] photo = greyJpeg(4000, 4000);
+    IntStream.range(0, count)
+        .forEach(i -> photos.add("ab".charAt(i % 2) + "/" + i + ".jpg", photo));
+    photos.write(archive);
     read(name);
   }
 

@@ -32,6 +32,7 @@ class PictureLimitsTest {
                 + " or over 500 pixels per byte.",
             "10 billion pixels in all: a.zip unpacks to far more data than pictures do: over 20"
                 + " times its size, or over 500 pixels per byte.",
+            "16 photos on 16 threads: accepted",
             "5 million entries: a.zip has more than 500,000 entries, or its directory is larger than"
                 + " 32 MB.");
   }

@@ -8,6 +8,7 @@ import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.contract.heif.HeifFile;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.util.function.Function;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
@@ -49,11 +50,35 @@ public final class PictureDecoder {
   public static DecodedPicture decode(
       byte[] given, PicturePreparation preparation, HeaderCheck headerCheck)
       throws UnreadablePictureException {
+    return decode(given, preparation, headerCheck, picture -> picture);
+  }
+
+  /**
+   * Decodes a file as soon as other threads leave enough memory, and keeps that until the picture
+   * is reduced to something small.
+   */
+  public static <T> T decode(
+      byte[] given,
+      PicturePreparation preparation,
+      HeaderCheck headerCheck,
+      Function<DecodedPicture, T> reduce)
+      throws UnreadablePictureException {
+    try (MemoryBudget.Share memory = PictureMemory.DECODING.share()) {
+      return reduce.apply(decodeWithin(memory, given, preparation, headerCheck));
+    }
+  }
+
+  private static DecodedPicture decodeWithin(
+      MemoryBudget.Share memory,
+      byte[] given,
+      PicturePreparation preparation,
+      HeaderCheck headerCheck)
+      throws UnreadablePictureException {
     byte[] file = HeifPictures.convert(given, HeifConverter.INSTALLED);
     PictureFormat format = format(file);
     try {
       PictureLimits.checkStructure(format, file);
-      return decode(format, file, preparation, headerCheck);
+      return decode(format, file, preparation, headerCheck, memory);
     } catch (UnreadablePictureException | TrainyardException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -98,7 +123,11 @@ public final class PictureDecoder {
   }
 
   private static DecodedPicture decode(
-      PictureFormat format, byte[] file, PicturePreparation preparation, HeaderCheck headerCheck)
+      PictureFormat format,
+      byte[] file,
+      PicturePreparation preparation,
+      HeaderCheck headerCheck,
+      MemoryBudget.Share memory)
       throws IOException, UnreadablePictureException {
     ImageReader reader = format.reader();
     JpegDamage damage = new JpegDamage();
@@ -108,7 +137,10 @@ public final class PictureDecoder {
       Header header = new Header(reader.getHeight(0), reader.getWidth(0));
       PictureLimits.checkSize(format, file, header.columns(), header.rows());
       headerCheck.check(header);
-      BufferedImage image = read(reader, header, preparation.fit());
+      int step = step(header, preparation.fit());
+      memory.take(
+          PictureMemory.toDecode(format, file, reader, step, preparation.fit() == Fit.DRAWING));
+      BufferedImage image = read(reader, step);
       damage.check();
       boolean turns = preparation.fit() != Fit.STRETCH;
       return convert(image, header, preparation, turns ? ExifOrientation.of(format, file) : 1);
@@ -130,12 +162,14 @@ public final class PictureDecoder {
                         .orElseGet(ImportNote.FAULT_NO_PICTURE::sentence)));
   }
 
-  private static BufferedImage read(ImageReader reader, Header header, Fit fit) throws IOException {
+  private static int step(Header header, Fit fit) {
+    return fit == Fit.DRAWING
+        ? Math.max(1, Math.max(header.rows(), header.columns()) / MAX_DRAWING_SIDE)
+        : (int) Math.ceil(Math.sqrt((double) header.pixels() / MAX_DECODED_PIXELS));
+  }
+
+  private static BufferedImage read(ImageReader reader, int step) throws IOException {
     ImageReadParam param = reader.getDefaultReadParam();
-    int step =
-        fit == Fit.DRAWING
-            ? Math.max(header.rows(), header.columns()) / MAX_DRAWING_SIDE
-            : (int) Math.ceil(Math.sqrt((double) header.pixels() / MAX_DECODED_PIXELS));
     if (step > 1) {
       param.setSourceSubsampling(step, step, 0, 0);
     }

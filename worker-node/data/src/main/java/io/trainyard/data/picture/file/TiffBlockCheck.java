@@ -29,12 +29,16 @@ final class TiffBlockCheck {
   }
 
   /** A double, because the product may exceed the largest long. */
-  private static double blockBytes(ImageReader reader) throws IOException {
+  static double blockBytes(ImageReader reader) throws IOException {
     long rows = Integer.toUnsignedLong(reader.getTileHeight(0));
     long columns = Integer.toUnsignedLong(reader.getTileWidth(0));
     long usedRows = reader.isImageTiled(0) ? rows : Math.min(rows, reader.getHeight(0));
+    return (double) usedRows * columns * pixelBytes(reader);
+  }
+
+  static long pixelBytes(ImageReader reader) throws IOException {
     ImageTypeSpecifier pixel = reader.getRawImageType(0);
     int bandBytes = Math.max(1, pixel.getBitsPerBand(0) / Byte.SIZE);
-    return (double) usedRows * columns * pixel.getNumBands() * bandBytes;
+    return (long) pixel.getNumBands() * bandBytes;
   }
 }

@@ -12,7 +12,7 @@ import javax.imageio.IIOException;
  */
 final class WebpMemoryLimit {
   /** Pictures need 3 to 8 bytes for each pixel. */
-  private static final long MAX_BYTES = 64L << 20;
+  static final long MAX_BYTES = 64L << 20;
 
   /** Asking for the allocated bytes at each read would make decoding slower. */
   private static final int READS_PER_CHECK = 64;

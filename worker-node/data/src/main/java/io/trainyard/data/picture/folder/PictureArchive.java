@@ -38,12 +38,13 @@ public final class PictureArchive implements AutoCloseable {
     void visit(Picture picture) throws IOException;
   }
 
-  /** A picture that was not unpacked yet. */
+  /** A picture that was not unpacked yet. Different threads may unpack different pictures. */
   public final class Picture {
     private final ArchivePath path;
     private final SplitAndClass place;
     private final ZipEntry entry;
     private final UnpackedSizeLimit limit;
+    private boolean counted;
 
     private Picture(
         ArchivePath path, SplitAndClass place, ZipEntry entry, UnpackedSizeLimit limit) {
@@ -66,10 +67,17 @@ public final class PictureArchive implements AutoCloseable {
       return limit;
     }
 
+    /** The size of the file, as the archive declares it. */
+    public long bytes() {
+      return entry.getSize();
+    }
+
     /** Returns the file; throws an exception if it is damaged or too large. */
     public byte[] unpack() throws IOException, UnreadablePictureException {
       try (InputStream in = zip.open(entry)) {
-        return limit.unpack(in, entry.getSize());
+        byte[] file = limit.unpack(in, bytes(), counted);
+        counted = true;
+        return file;
       } catch (ZipException | EOFException e) {
         throw new UnreadablePictureException("cannot be unpacked: the archive is damaged there", e);
       }

@@ -7,10 +7,11 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits how much an archive may unpack to, as a multiple of its own size that no collection of PNG
- * and JPEG files reaches. So a zip bomb costs no more than a large upload. Not thread-safe.
+ * and JPEG files reaches. So a zip bomb costs no more than a large upload. Thread-safe.
  */
 final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
   /** Limit for a single picture file. */
@@ -22,29 +23,29 @@ final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
   private static final int PIXELS_PER_BYTE = 500;
 
   private final DatasetFile archive;
-  private long bytes;
-  private long pixels;
+  private final AtomicLong bytes;
+  private final AtomicLong pixels;
 
   UnpackedSizeLimit(DatasetFile archive, long archiveBytes) {
     this.archive = archive;
-    this.bytes = FREE_BYTES + BYTES_PER_BYTE * archiveBytes;
-    this.pixels = FREE_PIXELS + PIXELS_PER_BYTE * archiveBytes;
+    this.bytes = new AtomicLong(FREE_BYTES + BYTES_PER_BYTE * archiveBytes);
+    this.pixels = new AtomicLong(FREE_PIXELS + PIXELS_PER_BYTE * archiveBytes);
   }
 
   /**
    * Unpacks an entry into an array of the size that the archive declares.
    *
+   * @param again whether it was counted before
    * @throws UnreadablePictureException if it has more than {@value #MAX_FILE_BYTES} bytes, or
    *     another size than declared
    */
-  byte[] unpack(InputStream entry, long declaredBytes)
+  byte[] unpack(InputStream entry, long declaredBytes, boolean again)
       throws IOException, UnreadablePictureException {
     if (declaredBytes > MAX_FILE_BYTES) {
       throw new UnreadablePictureException(
           "is larger than " + (MAX_FILE_BYTES >> 20) + " MB unpacked");
     }
-    bytes -= declaredBytes;
-    if (bytes < 0) {
+    if (!again && bytes.addAndGet(-declaredBytes) < 0) {
       throw bomb();
     }
     byte[] file = new byte[(int) Math.max(0, declaredBytes)];
@@ -56,8 +57,7 @@ final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
 
   @Override
   public void check(PictureDecoder.Header header) {
-    pixels -= header.pixels();
-    if (pixels < 0) {
+    if (pixels.addAndGet(-header.pixels()) < 0) {
       throw bomb();
     }
   }

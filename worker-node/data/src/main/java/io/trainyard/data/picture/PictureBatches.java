@@ -1,0 +1,103 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.picture.folder.PictureArchive.Picture;
+import io.trainyard.data.threads.ComputeThreads;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+
+/**
+ * Reads the pictures that it visits on all free threads, and passes the results on in their order,
+ * on the calling thread. Not thread-safe.
+ */
+final class PictureBatches<T> implements PictureArchive.Visitor {
+  /** So many that threads seldom wait for the last picture of a batch. */
+  static final int MAX_PICTURES = 256;
+
+  private final IntSupplier batchSize;
+  private final Reader<T> reader;
+  private final Receiver<T> receiver;
+  private final BiConsumer<Picture, UnreadablePictureException> unreadable;
+  private final List<Picture> waiting = new ArrayList<>();
+
+  /** Runs on any thread. */
+  interface Reader<T> {
+    T read(Picture picture) throws IOException, UnreadablePictureException;
+  }
+
+  interface Receiver<T> {
+    void receive(Picture picture, T result) throws IOException;
+  }
+
+  private interface Delivery {
+    void run() throws IOException;
+  }
+
+  PictureBatches(
+      IntSupplier batchSize,
+      Reader<T> reader,
+      Receiver<T> receiver,
+      BiConsumer<Picture, UnreadablePictureException> unreadable) {
+    this.batchSize = batchSize;
+    this.reader = reader;
+    this.receiver = receiver;
+    this.unreadable = unreadable;
+  }
+
+  /** Something small about some pictures. Faults are reported later, when all are read. */
+  static <T> List<T> sample(PictureArchive archive, int count, Reader<T> reader)
+      throws IOException {
+    List<T> results = new ArrayList<>();
+    PictureBatches<T> batches =
+        new PictureBatches<>(
+            () -> MAX_PICTURES,
+            reader,
+            (picture, result) -> results.add(result),
+            (picture, why) -> {});
+    archive.forSome(count, batches);
+    batches.finish();
+    return results;
+  }
+
+  @Override
+  public void visit(Picture picture) throws IOException {
+    waiting.add(picture);
+    if (waiting.size() >= batchSize.getAsInt()) {
+      finish();
+    }
+  }
+
+  /** Passes on all pictures that wait. */
+  void finish() throws IOException {
+    List<Delivery> deliveries =
+        ComputeThreads.shared()
+            .map(
+                waiting.size(),
+                waiting.size(),
+                Thread.currentThread()::isInterrupted,
+                (index, stopped) ->
+                    stopped.getAsBoolean()
+                        ? Optional.<Delivery>empty()
+                        : Optional.of(read(waiting.get(index))))
+            .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
+    waiting.clear();
+    for (Delivery delivery : deliveries) {
+      delivery.run();
+    }
+  }
+
+  private Delivery read(Picture picture) throws IOException {
+    try {
+      T result = reader.read(picture);
+      return () -> receiver.receive(picture, result);
+    } catch (UnreadablePictureException e) {
+      return () -> unreadable.accept(picture, e);
+    }
+  }
+}

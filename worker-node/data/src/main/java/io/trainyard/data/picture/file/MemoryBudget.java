@@ -1,0 +1,38 @@
+package io.trainyard.data.picture.file;
+
+import java.util.concurrent.Semaphore;
+
+/**
+ * Memory that threads take turns with, in the order in which they ask. Who needs more than all of
+ * it works alone.
+ */
+final class MemoryBudget {
+  private final int total;
+  private final Semaphore free;
+
+  MemoryBudget(long total) {
+    this.total = (int) Math.min(Integer.MAX_VALUE, total);
+    this.free = new Semaphore(this.total, true);
+  }
+
+  /** An empty share. */
+  Share share() {
+    return new Share();
+  }
+
+  /** What one thread has taken. */
+  final class Share implements AutoCloseable {
+    private int taken;
+
+    /** Waits until so much is free. Only once, or threads could wait for each other. */
+    void take(long amount) {
+      taken = (int) Math.max(0, Math.min(total, amount));
+      free.acquireUninterruptibly(taken);
+    }
+
+    @Override
+    public void close() {
+      free.release(taken);
+    }
+  }
+}
