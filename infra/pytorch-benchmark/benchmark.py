@@ -3,6 +3,7 @@
 import json
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
+from time import perf_counter
 
 import torch
 
@@ -55,7 +56,9 @@ def measure_peak(arguments: Namespace) -> dict[str, object]:
 
 def measure_training(arguments: Namespace) -> dict[str, object]:
     torch.set_num_threads(arguments.threads[0])
+    start = perf_counter()
     data = read_export(arguments.export)
+    reading_seconds = perf_counter() - start
     layout = Layout(
         arguments.model, data.rows, data.columns, data.classes, arguments.units, arguments.filters
     )
@@ -68,6 +71,7 @@ def measure_training(arguments: Namespace) -> dict[str, object]:
     )
     threads = fastest_threads(list(arguments.threads), data.training, layout, settings)
     torch.set_num_threads(threads)
+    start = perf_counter()
     result = train(data, layout, settings)
     return {
         "version": torch.__version__.partition("+")[0],
@@ -75,6 +79,7 @@ def measure_training(arguments: Namespace) -> dict[str, object]:
         "imagesPerSecond": result.images_per_second,
         "accuracy": result.accuracy,
         "testSeconds": result.test_seconds,
+        "runSeconds": reading_seconds + perf_counter() - start,
         "parameters": result.parameters,
         "flopPerItem": flop_per_item(layout),
     }

@@ -17,7 +17,7 @@ def test_prints_the_fields_that_the_bench_reads(stripes: Path) -> None:
     result = json.loads(output)
     assert result.pop("version").startswith("2.")
     assert result.pop("imagesPerSecond") > 0
-    assert result.pop("testSeconds") > 0
+    assert result.pop("runSeconds") > result.pop("testSeconds") > 0
     assert result == {
         "threads": 1,
         "accuracy": pytest.approx(1, abs=0.05),

@@ -2,10 +2,10 @@ package io.trainyard.tools.bench;
 
 /** The most that PyTorch reaches on this computer in a product of large float32 matrices. */
 record MatrixPeak(double oneThreadGflops, double allThreadsGflops) {
-  /** The share of the peak that these workers reach, each of which computes on one core. */
-  double share(double flopPerSecond, int workers) {
+  /** The share of the whole computer's peak. */
+  double share(double flopPerSecond) {
     // Small machines and busy ones may measure less with all threads than with one.
     double mostGflops = Math.max(oneThreadGflops, allThreadsGflops);
-    return flopPerSecond / 1e9 / Math.min(workers * oneThreadGflops, mostGflops);
+    return flopPerSecond / 1e9 / mostGflops;
   }
 }

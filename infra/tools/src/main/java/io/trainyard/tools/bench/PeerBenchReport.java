@@ -11,7 +11,8 @@ import java.util.Locale;
  * The output of {@code bench --peer --json}: Trainyard compared with PyTorch.
  *
  * @param peer name and version of the other program
- * @param models a comparison for each model type and number of workers
+ * @param models a comparison for each model type: first the default run, then each number of
+ *     workers
  */
 record PeerBenchReport(
     Machine machine,
@@ -29,12 +30,15 @@ record PeerBenchReport(
     List<String> lines = new ArrayList<>(heading());
     lines.addAll(List.of("", "Training, in images/s of the fastest epoch:"));
     lines.addAll(trainingTable().lines(style));
+    lines.addAll(List.of("", "The whole run, with loading, validation and test:"));
+    lines.addAll(runTable().lines(style));
     lines.addAll(List.of("", "Testing all test images:"));
     lines.addAll(testTable().lines(style));
     lines.add("");
-    lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds above, of times below.");
-    lines.add("For one worker, PyTorch has one thread; for more, its fastest number of threads.");
-    lines.add("OF PEAK is the share of its cores' peak that Trainyard reaches.");
+    lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds first, then of times.");
+    lines.add("The first row of a model is the default run, in which a worker uses all cores.");
+    lines.add("PyTorch has its fastest number of threads. Its run leaves out the start of Python.");
+    lines.add("OF PEAK is the share of the peak of all cores that Trainyard reaches.");
     return lines;
   }
 
@@ -72,6 +76,19 @@ record PeerBenchReport(
           QuantityFormat.count(Math.round(row.matched().imagesPerSecond())),
           Integer.toString(row.matched().threads()),
           twoDecimals(row.matched().ratio()));
+    }
+    return table;
+  }
+
+  private Table runTable() {
+    Table table = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
+    for (PeerComparison row : models) {
+      table.row(
+          row.model().name().toLowerCase(Locale.ROOT),
+          Integer.toString(row.workers()),
+          twoDecimals(row.runSeconds()) + " s",
+          twoDecimals(row.matched().runSeconds()) + " s",
+          twoDecimals(row.runSeconds() / row.matched().runSeconds()));
     }
     return table;
   }

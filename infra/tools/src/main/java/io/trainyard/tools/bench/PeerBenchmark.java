@@ -12,11 +12,13 @@ import io.trainyard.tools.bench.PeerComparison.Trainings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Trainyard and PyTorch take turns in training the same networks on the same images. Prints
@@ -82,9 +84,11 @@ final class PeerBenchmark {
       this.export = export;
     }
 
-    /** One worker, PyTorch on one thread, more and more workers, PyTorch on several threads. */
+    /**
+     * The default run, PyTorch on one thread, more and more workers, PyTorch on several threads.
+     */
     Trainings take() throws InterruptedException {
-      RunView first = trainWithCluster(1);
+      RunView first = trainWithCluster(null);
       trainWithPeer(first, List.of(1));
       for (int count : countsAboveOne(workers)) {
         trainWithCluster(count);
@@ -95,10 +99,14 @@ final class PeerBenchmark {
       return new Trainings(model, trainings, peerRuns);
     }
 
-    private RunView trainWithCluster(int count) throws InterruptedException {
-      session.notice("Training %s with Trainyard, workers: %d ...".formatted(name, count));
+    /**
+     * @param count of workers; null for the default, which is one worker on all cores
+     */
+    private RunView trainWithCluster(@Nullable Integer count) throws InterruptedException {
+      String howMany = count == null ? "default" : "workers: " + count;
+      session.notice("Training %s with Trainyard, %s ...".formatted(name, howMany));
       session.reader().awaitFreeWorkers(workers);
-      try (BenchRun benchRun = session.submit(model, request(count))) {
+      try (BenchRun benchRun = session.submit(model, request(count, howMany))) {
         RunView run = benchRun.awaitEnd();
         RunResult result = ClusterBenchmark.result(run);
         trainings.add(
@@ -106,13 +114,16 @@ final class PeerBenchmark {
                 Objects.requireNonNullElse(run.workers(), 1),
                 benchRun.timings().bestImagesPerSecond(),
                 result.testAccuracy(),
-                result.seconds().test()));
+                result.seconds().test(),
+                Duration.between(run.submittedAt(), Objects.requireNonNull(run.endedAt()))
+                        .toMillis()
+                    / 1e3));
         return run;
       }
     }
 
-    private TaskRequest request(int count) {
-      String title = "bench " + name + ", workers: " + count;
+    private TaskRequest request(@Nullable Integer count, String howMany) {
+      String title = "bench " + name + ", " + howMany;
       return new TaskRequest(
           dataset, quick ? 1 : null, null, null, null, count, title, List.of("bench"), null);
     }

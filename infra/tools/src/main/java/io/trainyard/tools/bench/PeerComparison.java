@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param ratio Trainyard's speed divided by that of PyTorch
  * @param accuracy share of correctly classified test images, 0 to 1
  * @param peerThreads how many threads PyTorch used, because it is fastest with them
- * @param speedup Trainyard's speed divided by that of one worker
+ * @param speedup Trainyard's speed divided by that of its default run
  * @param testSeconds for one pass over the test split
  * @param peakShare of the {@link MatrixPeak} that Trainyard reaches, 0 to 1; null for a CNN
- * @param matched PyTorch on one thread for one worker, and its fastest training for several
+ * @param runSeconds from the submission to the end of the run
+ * @param matched PyTorch's fastest training
  */
 record PeerComparison(
     ModelType model,
@@ -30,12 +31,17 @@ record PeerComparison(
     int peerThreads,
     double speedup,
     double testSeconds,
+    double runSeconds,
     @Nullable Double peakShare,
     Matched matched) {
 
   /** A training by Trainyard; the components are those of {@link PeerComparison}. */
   record ClusterTraining(
-      int workers, double imagesPerSecond, double accuracy, double testSeconds) {}
+      int workers,
+      double imagesPerSecond,
+      double accuracy,
+      double testSeconds,
+      double runSeconds) {}
 
   /**
    * A training with PyTorch.
@@ -48,6 +54,7 @@ record PeerComparison(
       double imagesPerSecond,
       double accuracy,
       double testSeconds,
+      double runSeconds,
       double ratio,
       double testRatio) {
     static Matched of(ClusterTraining training, PeerRun peer) {
@@ -56,12 +63,13 @@ record PeerComparison(
           peer.imagesPerSecond(),
           peer.accuracy(),
           peer.testSeconds(),
+          peer.runSeconds(),
           training.imagesPerSecond() / peer.imagesPerSecond(),
           training.testSeconds() / peer.testSeconds());
     }
   }
 
-  /** The trainings of one model type. The first of each side has one worker or one thread. */
+  /** The trainings of one model type. The first of the cluster is its default run. */
   record Trainings(ModelType model, List<ClusterTraining> cluster, List<PeerRun> peer) {
     List<PeerComparison> compare(MatrixPeak peak) {
       return cluster.stream().map(training -> compare(training, peak)).toList();
@@ -83,8 +91,9 @@ record PeerComparison(
           fastest.threads(),
           speed / cluster.get(0).imagesPerSecond(),
           training.testSeconds(),
-          flop == null ? null : peak.share(flop * speed, training.workers()),
-          Matched.of(training, training.workers() == 1 ? peer.get(0) : fastest));
+          training.runSeconds(),
+          flop == null ? null : peak.share(flop * speed),
+          Matched.of(training, fastest));
     }
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param imagesPerSecond of the fastest epoch
  * @param accuracy share of correctly classified test images, 0 to 1
  * @param testSeconds for one pass over the test split
+ * @param runSeconds from reading the images to the end of the test, without the start of Python
  * @param flopPerItem operations in the matrix products of learning from one item; null for a CNN,
  *     of which Trainyard skips a part
  */
@@ -19,6 +20,7 @@ record PeerRun(
     double imagesPerSecond,
     double accuracy,
     double testSeconds,
+    double runSeconds,
     long parameters,
     @Nullable Long flopPerItem) {
   PeerRun {

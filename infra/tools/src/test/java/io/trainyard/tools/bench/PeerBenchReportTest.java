@@ -14,15 +14,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerBenchReportTest {
-  private static final MatrixPeak PEAK = new MatrixPeak(50, 90);
+  private static final MatrixPeak PEAK = new MatrixPeak(50, 100);
   private static final List<ClusterTraining> CLUSTER =
       List.of(
-          new ClusterTraining(1, 12_000, 0.9787, 0.3),
-          new ClusterTraining(2, 18_000, 0.9786, 0.25));
+          new ClusterTraining(1, 12_000, 0.9787, 0.3, 20),
+          new ClusterTraining(2, 18_000, 0.9786, 0.25, 12));
   private static final PeerRun ONE_THREAD =
-      new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 500, 2_000_000L);
+      new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 16, 500, 2_000_000L);
   private static final PeerRun TWO_THREADS =
-      new PeerRun("2.13.0", 2, 15_000, 0.9782, 0.125, 500, 2_000_000L);
+      new PeerRun("2.13.0", 2, 15_000, 0.9782, 0.125, 16, 500, 2_000_000L);
 
   private static PeerBenchReport report(ModelType model, PeerRun... peer) {
     return new PeerBenchReport(
@@ -53,23 +53,23 @@ class PeerBenchReportTest {
   }
 
   @Test
-  void jsonComparesOneWorkerWithTheFastestPyTorchAndWithOneThread() throws IOException {
+  void jsonComparesTheDefaultRunWithTheFastestPyTorch() throws IOException {
     JsonNode report = json(Json.text(report(ModelType.MLP, ONE_THREAD, TWO_THREADS)));
 
     assertThat(report.get("peak"))
-        .isEqualTo(json("{\"oneThreadGflops\": 50.0, \"allThreadsGflops\": 90.0}"));
+        .isEqualTo(json("{\"oneThreadGflops\": 50.0, \"allThreadsGflops\": 100.0}"));
     assertThat(report.get("models")).hasSize(2);
     assertThat(report.get("models").get(0))
         .isEqualTo(
             json(
                 """
                 {"model": "MLP", "workers": 1, "imagesPerSecond": 12000.0, "speedup": 1.0,
-                 "accuracy": 0.9787, "testSeconds": 0.3, "peakShare": 0.48, "ratio": 0.8,
+                 "accuracy": 0.9787, "testSeconds": 0.3, "runSeconds": 20.0, "peakShare": 0.24, "ratio": 0.8,
                  "peerImagesPerSecond": 15000.0, "peerAccuracy": 0.9782, "peerThreads": 2,
-                 "matched": {"threads": 1, "imagesPerSecond": 10000.0, "accuracy": 0.9781,
-                             "testSeconds": 0.2, "ratio": 1.2, "testRatio": %s}}
+                 "matched": {"threads": 2, "imagesPerSecond": 15000.0, "accuracy": 0.9782,
+                             "testSeconds": 0.125, "runSeconds": 16.0, "ratio": 0.8, "testRatio": %s}}
                 """
-                    .formatted(0.3 / 0.2)));
+                    .formatted(0.3 / 0.125)));
   }
 
   @Test
@@ -77,17 +77,19 @@ class PeerBenchReportTest {
     assertThat(report(ModelType.MLP, ONE_THREAD, TWO_THREADS).lines(Style.PLAIN))
         .map(line -> line.replaceAll(" +", " "))
         .containsSubsequence(
-            "Peak: 50 GFLOPS on one core and 90 on all, in a product of float32 matrices",
+            "Peak: 50 GFLOPS on one core and 100 on all, in a product of float32 matrices",
             "Peer: PyTorch 2.13.0",
-            "mlp 1 12,000 1.00 48 % 10,000 1 1.20",
-            "mlp 2 18,000 1.50 40 % 15,000 2 1.20",
-            "mlp 1 0.30 s 97.87 % 0.20 s 97.81 % 1.50",
+            "mlp 1 12,000 1.00 24 % 15,000 2 0.80",
+            "mlp 2 18,000 1.50 36 % 15,000 2 1.20",
+            "mlp 1 20.00 s 16.00 s 1.25",
+            "mlp 2 12.00 s 16.00 s 0.75",
+            "mlp 1 0.30 s 97.87 % 0.13 s 97.82 % 2.40",
             "mlp 2 0.25 s 97.86 % 0.13 s 97.82 % 2.00");
   }
 
   @Test
   void severalWorkersAreComparedWithOneThreadIfThatIsFastest() {
-    PeerRun slower = new PeerRun("2.13.0", 2, 9_000, 0.9782, 0.1, 500, 2_000_000L);
+    PeerRun slower = new PeerRun("2.13.0", 2, 9_000, 0.9782, 0.1, 16, 500, 2_000_000L);
 
     PeerComparison two = report(ModelType.MLP, ONE_THREAD, slower).models().get(1);
 
@@ -97,14 +99,14 @@ class PeerBenchReportTest {
 
   @Test
   void aCnnHasNoShareOfThePeak() {
-    PeerRun cnn = new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 500, null);
+    PeerRun cnn = new PeerRun("2.13.0", 1, 10_000, 0.9781, 0.2, 16, 500, null);
 
     assertThat(report(ModelType.CNN, cnn).lines(Style.PLAIN))
         .anyMatch(line -> line.matches("cnn +2 +18,000 +1\\.50 +- +10,000 +1 +1\\.80"));
   }
 
   @Test
-  void twoWorkersOnManyCoresHaveThePeakOfTwoCores() {
-    assertThat(new MatrixPeak(50, 400).share(60e9, 2)).isEqualTo(0.6);
+  void thePeakIsThatOfOneThreadIfAllReachLess() {
+    assertThat(new MatrixPeak(50, 40).share(30e9)).isEqualTo(0.6);
   }
 }

@@ -49,12 +49,12 @@ class PeerProgramTest {
             echo "$@" >&2
             echo '[W] a warning'
             printf '{"version": "2.13.0", "threads": 4, "imagesPerSecond": 2950.5, "accuracy": 0.98,'
-            echo '"testSeconds": 0.85, "parameters": 225034, "flopPerItem": null}'
+            echo '"testSeconds": 0.85, "runSeconds": 9.5, "parameters": 225034, "flopPerItem": null}'
             """);
 
     PeerRun run = trainCnn(program);
 
-    assertThat(run).isEqualTo(new PeerRun("2.13.0", 4, 2950.5, 0.98, 0.85, 225_034, null));
+    assertThat(run).isEqualTo(new PeerRun("2.13.0", 4, 2950.5, 0.98, 0.85, 9.5, 225_034, null));
     assertThat(program.log())
         .hasContent(
             "--end-with-input train mnist.zip cnn --threads=2,4 --epochs=4 --batch-size=64"
