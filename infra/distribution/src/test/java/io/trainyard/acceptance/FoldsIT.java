@@ -74,6 +74,8 @@ class FoldsIT {
             "synthetic-digits",
             "epochs",
             epochs,
+            "workers",
+            2,
             "folds",
             5,
             "units",

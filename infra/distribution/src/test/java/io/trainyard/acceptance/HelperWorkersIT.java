@@ -38,13 +38,25 @@ class HelperWorkersIT {
         .isEqualTo(undisturbed.path("result").path("modelId"));
   }
 
+  @Test
+  void aWorkerOfTheSameComputerDoesNotHelpUnasked() {
+    cluster.storeSyntheticDigits();
+
+    JsonNode ended = awaitSuccess(submit(Map.of("dataset", "synthetic-digits", "epochs", 1)));
+
+    assertThat(ended.path("result").has("workers")).as(ended.toString()).isFalse();
+  }
+
   @AfterEach
   void cancel() {
     runs.forEach(cluster::cancel);
   }
 
   private String submit() {
-    Map<String, Object> task = Map.of("dataset", "synthetic-digits", "epochs", 1, "workers", 2);
+    return submit(Map.of("dataset", "synthetic-digits", "epochs", 1, "workers", 2));
+  }
+
+  private String submit(Map<String, Object> task) {
     String run = TestCluster.json(cluster.post("/send_task/CNN", task)).path("runId").asText();
     runs.add(run);
     return run;

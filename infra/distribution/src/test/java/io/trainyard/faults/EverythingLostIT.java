@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** All processes of the cluster are killed at once, the supervisor first. */
 @Tag("fault")
 class EverythingLostIT extends FaultTest {
-  /** The model depends on the number of workers, and the other runs take the helper away. */
+  /** With a fixed number of workers, the model stays the same when other runs take the helper. */
   private static final TaskRequest TASK = FaultTestCluster.taskOnWorkers(2, 8);
 
   @Test

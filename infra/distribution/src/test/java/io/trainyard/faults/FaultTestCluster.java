@@ -180,7 +180,7 @@ final class FaultTestCluster implements ObservedCluster {
     return task(SmallDigitsDataset.NAME, epochs);
   }
 
-  /** The same on a fixed number of workers; otherwise it takes those that happen to be free. */
+  /** The same on a fixed number of workers; otherwise the other workers do not help. */
   static TaskRequest taskOnWorkers(int workers, int epochs) {
     return new TaskRequest(
         SmallDigitsDataset.NAME, epochs, 32, 0.001, 7L, workers, null, null, null);

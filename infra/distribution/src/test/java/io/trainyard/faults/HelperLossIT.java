@@ -21,11 +21,14 @@ import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -204,7 +207,8 @@ class HelperLossIT {
   }
 
   @Test
-  void waitingRunTakesAHelperBackUntilItEnds() {
+  void waitingRunTakesAHelperBackUntilItEnds() throws IOException {
+    pretendSeparateComputers();
     String shared = submit(ModelType.CNN, task(1000, 96, null));
     awaitRun(shared, HelperLossIT::hasAllWorkers);
 
@@ -251,6 +255,15 @@ class HelperLossIT {
       assertThat(UnsupervisedNode.folder(observed, small.name()).resolve("log"))
           .content()
           .contains("does not fit into this worker's memory");
+    }
+  }
+
+  /** Only workers of other computers help a run that leaves their number open. */
+  private static void pretendSeparateComputers() throws IOException {
+    try (Stream<Path> notes = Files.list(cluster.home().resolve("threads.workers"))) {
+      for (Path note : notes.toList()) {
+        Files.delete(note);
+      }
     }
   }
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * One of two workers is killed while they share the jobs of encoding or of folds. The workers of
- * the shared cluster hold no data in memory, which folds need.
+ * the shared cluster hold no data in memory, which folds need. Each worker stands for a computer
+ * with one core, so the second helps unasked.
  */
 @OwnCluster
 @Tag("fault")
@@ -70,12 +71,16 @@ class JobLossIT extends FaultTest {
   @BeforeAll
   static void startCluster() {
     ownCluster =
-        new FaultTestCluster(TestCluster.start(Map.of("TRAINYARD_PORTS", "any"), "--workers", "1"));
+        new FaultTestCluster(
+            TestCluster.start(
+                Map.of("TRAINYARD_PORTS", "any", "TRAINYARD_THREADS", "1"), "--workers", "1"));
   }
 
   @BeforeEach
   void startHelper() {
-    helper = UnsupervisedNode.worker(cluster, Victim.HELPER.worker, Map.of());
+    String name = Victim.HELPER.worker;
+    String ownCores = UnsupervisedNode.folder(cluster, name).resolve("threads").toString();
+    helper = UnsupervisedNode.worker(cluster, name, Map.of("TRAINYARD_THREADS_FILE", ownCores));
   }
 
   @AfterEach

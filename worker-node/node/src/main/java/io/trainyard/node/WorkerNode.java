@@ -8,6 +8,7 @@ import io.trainyard.node.dataset.DatasetLoader;
 import io.trainyard.node.dataset.DatasetMemoryLimits;
 import io.trainyard.node.health.HealthChecks;
 import io.trainyard.node.health.NodeHealth;
+import io.trainyard.node.helper.Neighbours;
 import io.trainyard.node.helper.RedisExchange;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
@@ -16,15 +17,19 @@ import io.trainyard.node.messaging.NamedThreads;
 import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.worker.EngineTrainingBackend;
 import io.trainyard.node.worker.Worker;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +71,8 @@ final class WorkerNode {
                     nodeResources.closeLater(
                         "exchange", new RedisExchange(NodeInfrastructure.redis(config))),
                     shared.weights()),
-                warm.join()));
+                warm.join(),
+                neighbours(config)));
     URI address = address(config);
     Worker worker =
         nodeResources.closeLater(
@@ -96,6 +102,20 @@ final class WorkerNode {
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     worker.start();
     worker.open();
+  }
+
+  private static Predicate<String> neighbours(NodeConfig config) {
+    Optional<Path> file = config.threadsFile();
+    if (file.isPresent()) {
+      String cluster = config.kafka().clusterId().orElse("");
+      try {
+        return Neighbours.join(file.get(), cluster, config.nodeId())::contains;
+      } catch (IOException e) {
+        LOG.warn(
+            "cannot write beside {}; workers on the same cores will help this one", file.get(), e);
+      }
+    }
+    return worker -> false;
   }
 
   private static DatasetMemoryLimits limits(NodeConfig.Worker worker) {
@@ -133,7 +153,7 @@ final class WorkerNode {
           return;
         }
         last = new IllegalStateException(master + " answers " + status);
-      } catch (java.io.IOException e) {
+      } catch (IOException e) {
         last = e;
       }
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The complete, validated settings of a run.
  *
  * @param dataset the requested id or name; the first attempt determines which dataset it stands for
- * @param workers how many workers learn the run together; null for all that are free
+ * @param workers how many workers learn the run together; null for one, and the free ones of other
+ *     computers
  * @param choice why the master has chosen the model type; null if the request named it
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
  */
@@ -39,7 +40,7 @@ public record RunSpec(
     this(model, dataset, hyperparameters, name, tags, workers, null, null);
   }
 
-  /** The settings of a run that uses all free workers. */
+  /** The settings of a run that leaves the number of workers open. */
   public RunSpec(
       ModelType model,
       String dataset,

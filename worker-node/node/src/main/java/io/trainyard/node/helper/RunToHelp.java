@@ -7,6 +7,7 @@ import io.trainyard.node.run.RunRegistry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** An attempt of another worker that a free worker can help with. */
 public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetId) {
@@ -15,15 +16,20 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
    * Chooses a run for a free worker; the free workers spread over the running runs.
    *
    * @param current the run that it helps with now, which it keeps as long as possible
-   * @return empty if no other worker trains
+   * @param sharesCores whether the worker with this id computes on the same cores. Its threads use
+   *     them better than a helper, so its run gets one only if it asks for a number of workers
+   * @return empty if no other worker's run can use it
    */
   public static Optional<RunToHelp> choose(
-      RunRegistry registry, String workerId, Optional<RunToHelp> current) {
+      RunRegistry registry,
+      String workerId,
+      Predicate<String> sharesCores,
+      Optional<RunToHelp> current) {
     List<RunToHelp> candidates =
         registry.dispatched().stream()
             .flatMap(runId -> registry.find(runId).stream())
             .sorted(Comparator.comparing(Run::submittedOffset))
-            .flatMap(run -> of(run, workerId).stream())
+            .flatMap(run -> of(run, workerId, sharesCores).stream())
             .toList();
     if (candidates.isEmpty() || current.filter(candidates::contains).isPresent()) {
       return candidates.isEmpty() ? Optional.empty() : current;
@@ -32,13 +38,13 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
     return Optional.of(candidates.get(Math.floorMod(workerId.hashCode(), candidates.size())));
   }
 
-  private static Optional<RunToHelp> of(Run run, String workerId) {
-    boolean wantsHelp = run.spec().workers() == null || run.spec().workers() > 1;
+  private static Optional<RunToHelp> of(Run run, String workerId, Predicate<String> sharesCores) {
+    Integer workers = run.spec().workers();
     if (run.phase() instanceof RunPhase.Owned owned
-        && wantsHelp
         && run.datasetId() != null
         && owned.intent() == RunPhase.Intent.RUN
-        && !owned.owner().workerId().equals(workerId)) {
+        && !owned.owner().workerId().equals(workerId)
+        && (workers == null ? !sharesCores.test(owned.owner().workerId()) : workers > 1)) {
       return Optional.of(new RunToHelp(run.id(), owned.attempt(), run.spec(), run.datasetId()));
     }
     return Optional.empty();

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   private final TrainingResources resources;
   private final String device;
+  private final Predicate<String> sharesCores;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("run", task));
   private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
@@ -51,8 +53,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   /**
    * @param engine the result of the engine's warm-up
+   * @param sharesCores see {@link #sharesCoresWith}
    */
-  public EngineTrainingBackend(TrainingResources resources, NativeReport engine) {
+  public EngineTrainingBackend(
+      TrainingResources resources, NativeReport engine, Predicate<String> sharesCores) {
+    this.sharesCores = sharesCores;
     this.resources = resources;
     this.device = device(engine);
     engine.warnings().forEach(LOG::warn);
@@ -66,6 +71,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   @Override
   public void help(UnaryOperator<Optional<RunToHelp>> choice) {
     help.choose(choice);
+  }
+
+  @Override
+  public boolean sharesCoresWith(String workerId) {
+    return sharesCores.test(workerId);
   }
 
   @Override

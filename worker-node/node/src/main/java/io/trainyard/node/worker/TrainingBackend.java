@@ -21,6 +21,11 @@ public interface TrainingBackend {
    */
   default void help(UnaryOperator<Optional<RunToHelp>> choice) {}
 
+  /** Whether the threads of that worker compute on the same cores as those of this one. */
+  default boolean sharesCoresWith(String workerId) {
+    return false;
+  }
+
   /** The id of the run of another worker for which it works at present. Any thread may call. */
   default Optional<String> helpedRun() {
     return Optional.empty();

@@ -165,11 +165,12 @@ public final class WorkerCore {
   /** A free worker helps another one; a new run of its own ends that. */
   private void helpIfFree(RunRegistry registry) {
     boolean free = slot.freeSlots() > 0 && hasJournal();
-    dependencies
-        .backend()
-        .help(
-            current ->
-                free ? RunToHelp.choose(registry, owner.workerId(), current) : Optional.empty());
+    TrainingBackend backend = dependencies.backend();
+    backend.help(
+        current ->
+            free
+                ? RunToHelp.choose(registry, owner.workerId(), backend::sharesCoresWith, current)
+                : Optional.empty());
   }
 
   private void tick() {

@@ -31,7 +31,8 @@ class RunToHelpTest {
   }
 
   private Optional<String> choose(String worker) {
-    return RunToHelp.choose(scenario.registry(), worker, Optional.empty()).map(RunToHelp::runId);
+    return RunToHelp.choose(scenario.registry(), worker, other -> false, Optional.empty())
+        .map(RunToHelp::runId);
   }
 
   @Test
@@ -42,6 +43,33 @@ class RunToHelpTest {
 
     assertThat(choose("worker-3")).contains("a");
     assertThat(choose("worker-1")).isEmpty();
+  }
+
+  @Test
+  void leavesARunOnItsOwnCoresToTheThreads() {
+    scenario.running("a", first);
+    assertThat(chooseBeside("worker-1")).isEmpty();
+
+    scenario.running("b", second);
+    assertThat(chooseBeside("worker-1")).contains("b");
+  }
+
+  @Test
+  void helpsARunOnItsOwnCoresThatAsksForWorkers() {
+    RunSpec usual = RunScenario.spec();
+    RunSpec two =
+        new RunSpec(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
+    scenario
+        .then(Submitted.of("b", two, "hash"))
+        .then(new AttemptOpened("b", 1, "worker-2", "dataset"))
+        .then(new Claimed("b", 1, second));
+
+    assertThat(chooseBeside("worker-2")).contains("b");
+  }
+
+  private Optional<String> chooseBeside(String neighbour) {
+    return RunToHelp.choose(scenario.registry(), "worker-3", neighbour::equals, Optional.empty())
+        .map(RunToHelp::runId);
   }
 
   @Test
@@ -56,10 +84,11 @@ class RunToHelpTest {
   void staysWithItsRun() {
     scenario.running("b", second);
     Optional<RunToHelp> current =
-        RunToHelp.choose(scenario.registry(), "worker-4", Optional.empty());
+        RunToHelp.choose(scenario.registry(), "worker-4", other -> false, Optional.empty());
     scenario.running("a", first);
 
-    assertThat(RunToHelp.choose(scenario.registry(), "worker-4", current)).isEqualTo(current);
+    assertThat(RunToHelp.choose(scenario.registry(), "worker-4", other -> false, current))
+        .isEqualTo(current);
   }
 
   @Test

@@ -1,0 +1,43 @@
+package io.trainyard.node.helper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The workers that share their cores with this one, because they name the same threads file. Each
+ * leaves an empty file in a folder beside it.
+ */
+public final class Neighbours {
+  private final Path folder;
+  private final String clusterId;
+
+  private Neighbours(Path threadsFile, String clusterId) {
+    this.folder = threadsFile.resolveSibling(threadsFile.getFileName() + ".workers");
+    this.clusterId = clusterId;
+  }
+
+  /**
+   * Makes a worker known to the others.
+   *
+   * @param clusterId a computer may later join another cluster, whose workers have the same ids
+   */
+  public static Neighbours join(Path threadsFile, String clusterId, String workerId)
+      throws IOException {
+    Neighbours neighbours = new Neighbours(threadsFile, clusterId);
+    Files.createDirectories(neighbours.folder);
+    Files.write(neighbours.note(workerId), new byte[0]);
+    return neighbours;
+  }
+
+  public boolean contains(String workerId) {
+    return Files.exists(note(workerId));
+  }
+
+  private Path note(String workerId) {
+    return folder.resolve(URLEncoder.encode(workerId + "@" + clusterId, UTF_8));
+  }
+}
