@@ -3,6 +3,7 @@ package io.trainyard.node.live;
 import io.trainyard.node.messaging.KafkaClients;
 import io.trainyard.node.messaging.NamedThreads;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -39,7 +40,9 @@ final class TelemetryTailReader implements AutoCloseable {
       KafkaClients clients, LiveEventBroadcaster broadcaster, LiveEventDecoder decoder) {
     this.broadcaster = broadcaster;
     this.decoder = decoder;
-    this.consumer = clients.consumer("live-tail", Map.of("auto.offset.reset", "none"));
+    Map<String, Object> settings = new HashMap<>(KafkaClients.LONG_FETCH_WAIT);
+    settings.put("auto.offset.reset", "none");
+    this.consumer = clients.consumer("live-tail", settings);
     this.thread = NamedThreads.daemon("live-tail", this::run);
   }
 

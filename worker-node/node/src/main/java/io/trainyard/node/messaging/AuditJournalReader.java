@@ -8,6 +8,7 @@ import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.run.JournalEntry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -52,7 +53,7 @@ public final class AuditJournalReader {
    * @throws TrainyardException KAFKA_UNAVAILABLE if no record arrives for 30 s
    */
   public void replay(long last, Listener listener) {
-    try (KafkaConsumer<String, byte[]> consumer = clients.journalReader("audit")) {
+    try (KafkaConsumer<String, byte[]> consumer = clients.journalReader("audit", Map.of())) {
       consumer.assign(List.of(JOURNAL));
       consumer.seekToBeginning(List.of(JOURNAL));
       readUntil(consumer, last, listener);

@@ -26,8 +26,14 @@ import org.slf4j.LoggerFactory;
 final class JournalReader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JournalReader.class);
   private static final TopicPartition JOURNAL = new TopicPartition(Topics.JOURNAL.topicName(), 0);
-  private static final Duration POLL = Duration.ofMillis(200);
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** If there is nothing to replay, no record ends the first poll. */
+  private static final Duration REPLAY_POLL = Duration.ofMillis(50);
+
+  /** There is nothing to commit, and more time would only go into waiting for the open fetch. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
+
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
 
   private final KafkaConsumer<String, byte[]> consumer;
@@ -110,7 +116,7 @@ final class JournalReader implements AutoCloseable {
           seekToFirst(end);
           replayEnd = end;
         }
-        consumer.poll(POLL).forEach(this::handle);
+        consumer.poll(caughtUp.isDone() ? POLL : REPLAY_POLL).forEach(this::handle);
         lag = consumer.currentLag(JOURNAL).orElse(0);
         if (!caughtUp.isDone() && consumer.position(JOURNAL) >= end) {
           caughtUp.complete(registry);

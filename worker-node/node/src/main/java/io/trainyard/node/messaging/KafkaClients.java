@@ -29,11 +29,18 @@ public final class KafkaClients {
 
   /**
    * For a consumer that reads end offsets: a broker answers such a request only after the
-   * consumer's previous fetch, which it holds for this long if there are no new records. Other
-   * consumers keep Kafka's default of 500 ms, because ten fetches a second from each would load the
-   * brokers.
+   * consumer's previous fetch, which it holds for this long if there are no new records. Kafka's
+   * default is 500 ms.
    */
   public static final Map<String, Object> SHORT_FETCH_WAIT = Map.of("fetch.max.wait.ms", 100);
+
+  /**
+   * For a consumer that follows the same partitions for good and asks for nothing else. A new
+   * record ends the wait at once, and empty fetches are most of the work of an idle broker. Half of
+   * the request timeout is left for a slow answer.
+   */
+  public static final Map<String, Object> LONG_FETCH_WAIT =
+      Map.of("fetch.max.wait.ms", REQUEST_TIMEOUT_MS / 2);
 
   private final String bootstrap;
   private final String nodeId;
@@ -81,9 +88,11 @@ public final class KafkaClients {
   }
 
   /** A reader that replays the journal with few requests. For one thread only. */
-  KafkaConsumer<String, byte[]> journalReader(String purpose) {
-    return consumer(
-        purpose, Map.of("max.partition.fetch.bytes", MAX_RECORD_BYTES, "max.poll.records", 5_000));
+  KafkaConsumer<String, byte[]> journalReader(String purpose, Map<String, Object> own) {
+    Map<String, Object> settings = new HashMap<>(own);
+    settings.put("max.partition.fetch.bytes", MAX_RECORD_BYTES);
+    settings.put("max.poll.records", 5_000);
+    return consumer(purpose, settings);
   }
 
   /** A consumer without a group, for assign and seek. For one thread only. */

@@ -32,7 +32,8 @@ public final class KafkaJournal implements Journal, AutoCloseable {
   public KafkaJournal(KafkaClients clients) {
     this.sender =
         new KafkaRecordSender(clients.producer("journal", DELIVERY_TIMEOUT), "journal-append");
-    this.reader = new JournalReader(clients.journalReader("journal-read"));
+    this.reader =
+        new JournalReader(clients.journalReader("journal-read", KafkaClients.LONG_FETCH_WAIT));
     this.admin = clients.admin("journal-end");
     this.workerStart = new WorkerStartOffset(admin);
   }
