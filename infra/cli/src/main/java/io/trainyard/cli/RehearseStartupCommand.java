@@ -124,6 +124,9 @@ public final class RehearseStartupCommand implements Callable<Integer> {
             ? new DesktopCommand(consoleFor(stage), ChosenCluster.localCluster(console))
                 .createClassArchive()
             : ExitCode.OK;
+    if (started == ExitCode.OK) {
+      TrainingRehearsal.run(clientCommands(consoleFor(stage)), stage);
+    }
     int ended = down.execute();
     if (started != ExitCode.OK || ended != ExitCode.OK) {
       throw new LocalClusterException(
@@ -137,13 +140,18 @@ public final class RehearseStartupCommand implements Callable<Integer> {
    * prints why, and the archives only lack some classes.
    */
   private static void useCluster(Console console) {
+    CommandLine commands = clientCommands(console);
+    commands.execute("runs");
+    commands.execute("dataset", "list");
+  }
+
+  private static CommandLine clientCommands(Console console) {
     CommandContext context =
         new CommandContext(
             TerminalOutput.of(console), ChosenCluster.localCluster(console), Clock.systemUTC());
     CommandLine commands = ClientCommands.addTo(new CommandLine(CommandSpec.create()), context);
     commands.setCaseInsensitiveEnumValuesAllowed(true);
-    commands.execute("runs");
-    commands.execute("dataset", "list");
+    return commands;
   }
 
   /** A console with its own Trainyard folder and free ports. */

@@ -1,5 +1,6 @@
 package io.trainyard.acceptance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -54,6 +55,17 @@ class ClassArchivesIT {
         .singleElement()
         .asString()
         .contains("shared objects file");
+  }
+
+  @Test
+  void theArchiveOfTheCommandLineContainsTheClassesOfATraining() throws IOException {
+    // An archive has the names of its classes as plain text.
+    byte[] archive = Files.readAllBytes(LIB.resolve("archive/command.jsa"));
+
+    assertThat(
+            new String(archive, ISO_8859_1)
+                .contains("io/trainyard/cli/train/SubmitAndFollow$Progress"))
+        .isTrue();
   }
 
   @Test
