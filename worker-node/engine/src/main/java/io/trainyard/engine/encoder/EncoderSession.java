@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a graph with one input and one output on the calling thread. Not thread-safe. */
+/** Runs a graph with one input and one output on the calling thread. Several may call it. */
 final class EncoderSession implements AutoCloseable {
   private static final String INPUT = "input";
 
@@ -55,7 +55,7 @@ final class EncoderSession implements AutoCloseable {
     OrtEnvironment runtime = runtime();
     try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
       runtime.setTelemetry(false);
-      // A worker is one core. With one thread, ONNX Runtime has no pool that could spin.
+      // Our threads take different items. With one thread, ONNX Runtime has no pool that spins.
       options.setIntraOpNumThreads(1);
       options.setInterOpNumThreads(1);
       // A plan of the memory would be kept for each shape of the input.

@@ -1,31 +1,56 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.threads.ComputeThreads;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Encodes one picture or recording at a time, which fills the processor and fits its cache. */
+/** Each thread encodes one picture or recording at a time, which fills a core and its cache. */
 final class NumbersEmbedder implements Embedder {
+  private static final long BYTES_OF_THREAD = 100_000_000;
+
+  /** A quarter of the direct memory of a node. */
+  private static final int BYTES_OF_BUFFERS = 64_000_000;
+
   private final EncoderSession session;
   private final int itemSize;
+  private final long workingBytes;
 
   /** Direct, or ONNX Runtime would leave a copy of each item to the garbage collector. */
-  private final FloatBuffer numbers;
+  private final Queue<FloatBuffer> unusedBuffers = new ConcurrentLinkedQueue<>();
 
-  NumbersEmbedder(EncoderSession session, int itemSize) {
+  /**
+   * @param workingBytes roughly the memory that encoding one item takes
+   */
+  NumbersEmbedder(EncoderSession session, int itemSize, long workingBytes) {
     this.session = session;
     this.itemSize = itemSize;
-    this.numbers =
-        ByteBuffer.allocateDirect(itemSize * Float.BYTES)
-            .order(ByteOrder.nativeOrder())
-            .asFloatBuffer();
+    this.workingBytes = workingBytes;
+  }
+
+  @Override
+  public int mostAtOnce() {
+    long fitting = ComputeThreads.shared().limit() * BYTES_OF_THREAD / workingBytes;
+    return (int) Math.max(1, Math.min(fitting, BYTES_OF_BUFFERS / Float.BYTES / itemSize));
   }
 
   @Override
   public float[][] embed(List<ItemContent> items) {
-    return items.stream().map(item -> embed(item.numbers())).toArray(float[][]::new);
+    float[][] embeddings = new float[items.size()][];
+    int most = mostAtOnce();
+    for (int first = 0; first < items.size(); first += most) {
+      int from = first;
+      ComputeThreads.shared()
+          .forEach(
+              Math.min(most, items.size() - from),
+              i -> embeddings[from + i] = embed(items.get(from + i).numbers()));
+    }
+    return embeddings;
   }
 
   private float[] embed(float[] item) {
@@ -33,7 +58,18 @@ final class NumbersEmbedder implements Embedder {
       throw new IllegalArgumentException(
           "an item has " + itemSize + " numbers, not " + item.length);
     }
-    return session.run(numbers.clear().put(item).flip(), 1, itemSize)[0];
+    FloatBuffer numbers = Objects.requireNonNullElseGet(unusedBuffers.poll(), this::newBuffer);
+    try {
+      return session.run(numbers.clear().put(item).flip(), 1, itemSize)[0];
+    } finally {
+      unusedBuffers.add(numbers);
+    }
+  }
+
+  private FloatBuffer newBuffer() {
+    return ByteBuffer.allocateDirect(itemSize * Float.BYTES)
+        .order(ByteOrder.nativeOrder())
+        .asFloatBuffer();
   }
 
   @Override

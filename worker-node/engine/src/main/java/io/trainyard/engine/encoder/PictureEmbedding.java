@@ -19,6 +19,11 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   private static final int SIDE = 224;
   private static final int MIN_SIDE = 2 * Dinov2Graph.PATCH;
 
+  /** The memory of encoding a picture: of the layers, and of its copies before it is scaled. */
+  private static final long BYTES_OF_LAYERS = 30_000_000;
+
+  private static final long BYTES_OF_NUMBER = 5L * Float.BYTES;
+
   /** Of the colours in ImageNet, by which both encoders normalise. */
   private static final float[] MEANS = {0.485f, 0.456f, 0.406f};
 
@@ -60,7 +65,9 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
         SafetensorsFile.referredToBy(graph, weights.path(encoder.files().get(0)));
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
     return new NumbersEmbedder(
-        EncoderSession.open(file, add(file, pixels), size()), picture.size());
+        EncoderSession.open(file, add(file, pixels), size()),
+        picture.size(),
+        BYTES_OF_LAYERS + BYTES_OF_NUMBER * picture.size());
   }
 
   /**

@@ -25,6 +25,11 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
   /** The time of pooling one output, as the work that a convolution does in it. */
   private static final int FLOPS_OF_POOLING = 300;
 
+  /** The memory of encoding a recording: of the kernels' outputs, and of copies of its values. */
+  private static final long BYTES_OF_STEP = 4_000;
+
+  private static final long BYTES_OF_VALUE = 60;
+
   @Override
   public void check(ItemShape item) {
     if (!item.equals(ItemShape.of(channels, steps))
@@ -60,7 +65,9 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
     OnnxGraph graph = OnnxGraph.forEncoders();
     String items = EncoderSession.input(graph, TensorType.FLOAT, List.of(channels * steps));
     return new NumbersEmbedder(
-        EncoderSession.open(graph, addTo(graph, items), size()), channels * steps);
+        EncoderSession.open(graph, addTo(graph, items), size()),
+        channels * steps,
+        (BYTES_OF_STEP + BYTES_OF_VALUE * channels) * steps);
   }
 
   /**

@@ -1,16 +1,18 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Computes the embeddings of texts with a pretrained encoder. Not thread-safe. */
+/** Computes the embeddings of texts with a pretrained encoder. Thread-safe. */
 final class SentenceEncoder implements AutoCloseable {
   /** A text's padding depends on nothing but itself, so neither does its embedding. */
   private static final int LENGTH_STEP = 4;
@@ -52,6 +54,13 @@ final class SentenceEncoder implements AutoCloseable {
   float[][] embed(List<String> texts) {
     List<long[]> ids = texts.stream().map(text -> padded(tokenizer.ids(text))).toList();
     float[][] embeddings = new float[texts.size()][];
+    List<List<Integer>> batches = batches(ids);
+    ComputeThreads.shared().forEach(batches.size(), i -> embed(batches.get(i), ids, embeddings));
+    return embeddings;
+  }
+
+  private static List<List<Integer>> batches(List<long[]> ids) {
+    List<List<Integer>> batches = new ArrayList<>();
     IntStream.range(0, ids.size())
         .boxed()
         .collect(Collectors.groupingBy(text -> ids.get(text).length))
@@ -59,10 +68,10 @@ final class SentenceEncoder implements AutoCloseable {
             (length, alike) -> {
               int most = Math.max(1, TOKENS_IN_BATCH / length);
               for (int first = 0; first < alike.size(); first += most) {
-                embed(alike.subList(first, Math.min(alike.size(), first + most)), ids, embeddings);
+                batches.add(alike.subList(first, Math.min(alike.size(), first + most)));
               }
             });
-    return embeddings;
+    return batches;
   }
 
   private void embed(List<Integer> batch, List<long[]> ids, float[][] into) {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Turns texts into token ids, as a tokenizer.json describes. Holds native memory. Not thread-safe.
+ * Turns texts into token ids, as a tokenizer.json describes. Holds native memory. Thread-safe.
  *
  * <p>It calls DJL's native methods directly. DJL's {@code HuggingFaceTokenizer} reports its use to
  * a cloud's metadata service, and an environment variable can overrule the property against that.
@@ -43,7 +43,7 @@ final class Tokenizer implements AutoCloseable {
     }
   }
 
-  long[] ids(String text) {
+  synchronized long[] ids(String text) {
     if (closed) {
       throw new IllegalStateException("the tokenizer is closed");
     }
@@ -61,7 +61,7 @@ final class Tokenizer implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     if (!closed) {
       closed = true;
       LIBRARY.deleteTokenizer(handle);

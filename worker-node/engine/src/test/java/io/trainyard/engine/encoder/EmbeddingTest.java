@@ -8,10 +8,12 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -88,6 +90,48 @@ class EmbeddingTest {
         assertThat(meanSquare(together[i], 1 + HashedWords.SIZE, step.size()))
             .isCloseTo(1, within(1e-4));
       }
+    }
+  }
+
+  @Test
+  void fiveThreadsGiveTheSameBitsAsOne() throws IOException {
+    ItemShape shape = ItemShape.of(20, 30, 3);
+    List<ItemContent> pictures =
+        IntStream.range(0, 11).mapToObj(seed -> SampleItems.pictureItem(shape, seed)).toList();
+    Map<Embedding, List<ItemContent>> cases =
+        Map.of(
+            new PictureEmbedding(Encoder.RESNET18, shape), pictures,
+            new PictureEmbedding(Encoder.DINOV2_SMALL, shape), pictures,
+            new RecordingEmbedding(3, 600), pictures,
+            new TextEmbedding(Optional.of(Encoder.MINILM), SampleItems.table(1)),
+                SampleItems.TEXTS.stream().map(SampleItems::row).toList());
+
+    for (var each : cases.entrySet()) {
+      assertThat(embedOn(5, each.getKey(), each.getValue()))
+          .as(each.getKey().id())
+          .isDeepEqualTo(embedOn(1, each.getKey(), each.getValue()));
+    }
+  }
+
+  private static float[][] embedOn(int threads, Embedding step, List<ItemContent> items)
+      throws IOException {
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try {
+      return embed(step, items);
+    } finally {
+      before.install().close();
+    }
+  }
+
+  @Test
+  void veryLongRecordingsAreNotEncodedOnEveryThread() throws IOException {
+    ComputeThreads before = new ComputeThreads(16).install();
+    try (Embedder usual = new RecordingEmbedding(3, 1000).open(new TinyWeights(folder));
+        Embedder longest = new RecordingEmbedding(1, 100_000).open(new TinyWeights(folder))) {
+      assertThat(usual.mostAtOnce()).isGreaterThanOrEqualTo(16);
+      assertThat(longest.mostAtOnce()).isBetween(1, 15);
+    } finally {
+      before.install().close();
     }
   }
 

@@ -2,12 +2,11 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
-import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.helper.SharedJobs;
-import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A dataset as an encoder sees it: the jobs that encode it, and their results. For one thread. */
 public final class EncodedDataset implements SharedJobs {
-  /** The work between two steps, at which a job can stop: less than a second on one core. */
-  private static final double GIGAFLOPS_PER_STEP = 40;
+  /** A quarter of the posted jobs, so that other workers find free ones. */
+  private static final int MOST_JOBS_AT_ONCE = 64;
 
   private final StoredEmbeddings stored;
   private final RawItems raw;
@@ -104,40 +103,39 @@ public final class EncodedDataset implements SharedJobs {
     return embedder.await(step);
   }
 
+  /** One for each thread: they take as long as one job on one core, and leave others the rest. */
+  @Override
+  public int atOnce() {
+    return Math.min(MOST_JOBS_AT_ONCE, ComputeThreads.shared().allowed());
+  }
+
+  /** The threads take portions and not whole jobs, because jobs and cores differ in their speed. */
   @Override
   public void run(List<String> names, Runnable step) {
-    names.forEach(name -> run(name, step));
+    List<EncodingJob> jobs = names.stream().map(this::named).toList();
+    List<Chunk> chunks = raw.chunksOf(jobs, step);
+    List<JobRecords.Portion> portions =
+        IntStream.range(0, jobs.size())
+            .mapToObj(i -> new JobRecords(jobs.get(i), chunks.get(i), stored))
+            .flatMap(job -> job.portions().stream())
+            .toList();
+    Embedder loaded = embedder(step);
+    var unused =
+        SteppedWork.map(
+            portions.size(), loaded.mostAtOnce(), step, i -> encode(portions.get(i), loaded));
   }
 
-  private void run(String name, Runnable step) {
-    EncodingJob job = named(name);
-    byte[] records = encode(job, step);
-    retry.call(
+  /** The thread that completes a job stores it, while the others go on. */
+  private EncodingJob encode(JobRecords.Portion portion, Embedder loaded) {
+    EncodingJob job = portion.of().job();
+    if (!portion.encode(loaded)) {
+      return job;
+    }
+    return retry.call(
         () -> {
-          stored.write(job, worker, records);
+          stored.write(job, worker, portion.of().records());
           return job;
         });
-  }
-
-  private byte[] encode(EncodingJob job, Runnable step) {
-    Chunk chunk = raw.chunkOf(job);
-    ByteBuffer records = ByteBuffer.allocate(job.items() * stored.recordBytes());
-    double perStep = GIGAFLOPS_PER_STEP / stored.embedding().gigaflopsPerItem();
-    int together = (int) Math.max(1, Math.min(job.items(), perStep));
-    int end = job.key().firstItem() + job.items();
-    for (int from = job.key().firstItem(); from < end; from += together) {
-      step.run();
-      List<ItemContent> items =
-          IntStream.range(from, Math.min(end, from + together)).mapToObj(chunk::content).toList();
-      float[][] embeddings = embedder(step).embed(items);
-      for (int i = 0; i < items.size(); i++) {
-        chunk.copyLabel(from + i, records);
-        for (float number : embeddings[i]) {
-          records.putFloat(number);
-        }
-      }
-    }
-    return records.array();
   }
 
   private EncodingJob named(String job) {

@@ -7,34 +7,57 @@ import io.trainyard.data.item.Split;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Reads the chunks that jobs encode, and holds only the last one. Not thread-safe. */
+/** Holds the chunks of the jobs that are being encoded. For one thread. */
 final class RawItems {
+  /** A read needs buffers of several times the size of its chunk. */
+  private static final int READS_AT_ONCE = 4;
+
   private final Function<Split, ChunkSource> splits;
   private final Map<Split, ChunkSource> sources = new EnumMap<>(Split.class);
-  private @Nullable Held held;
+  private final Map<String, Held> held = new HashMap<>();
 
-  private record Held(String id, Chunk chunk, ChunkSource source) {}
+  private record Held(Chunk chunk, ChunkSource source) {}
 
   RawItems(Function<Split, ChunkSource> splits) {
     this.splits = splits;
   }
 
-  /** The chunk of a job; valid until the next call. */
-  Chunk chunkOf(EncodingJob job) {
-    if (held != null && held.id().equals(job.key().chunkId())) {
-      return held.chunk();
+  /**
+   * The chunk of each job; valid until the next call. Reads several at a time.
+   *
+   * @param step called meanwhile; throws to stop
+   */
+  List<Chunk> chunksOf(List<EncodingJob> jobs, Runnable step) {
+    Map<String, EncodingJob> wanted = new LinkedHashMap<>();
+    jobs.forEach(job -> wanted.putIfAbsent(job.key().chunkId(), job));
+    for (String id : List.copyOf(held.keySet())) {
+      if (wanted.remove(id) == null) {
+        Held unwanted = Objects.requireNonNull(held.remove(id));
+        unwanted.source().recycle(unwanted.chunk());
+      }
     }
-    if (held != null) {
-      held.source().recycle(held.chunk());
-      held = null;
+    read(List.copyOf(wanted.values()), step);
+    return jobs.stream()
+        .map(job -> Objects.requireNonNull(held.get(job.key().chunkId())).chunk())
+        .toList();
+  }
+
+  private void read(List<EncodingJob> jobs, Runnable step) {
+    List<ChunkSource> from =
+        jobs.stream().map(job -> sources.computeIfAbsent(job.split(), splits)).toList();
+    List<Chunk> chunks =
+        SteppedWork.map(
+            jobs.size(), READS_AT_ONCE, step, i -> load(from.get(i), jobs.get(i).chunk()));
+    for (int i = 0; i < jobs.size(); i++) {
+      held.put(jobs.get(i).key().chunkId(), new Held(chunks.get(i), from.get(i)));
     }
-    ChunkSource source = sources.computeIfAbsent(job.split(), splits);
-    held = new Held(job.key().chunkId(), load(source, job.chunk()), source);
-    return held.chunk();
   }
 
   private static Chunk load(ChunkSource source, int index) {

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.cache.RedisSettings;
 import io.trainyard.node.dataset.SplitChunks;
 import io.trainyard.node.helper.ExchangeKeys;
@@ -60,6 +61,10 @@ class EncodingIT {
   private final String runId = UUID.randomUUID().toString();
   private final ExecutorService others = Executors.newCachedThreadPool();
   private final AtomicBoolean helpersStopped = new AtomicBoolean();
+
+  /** The workers of these tests share a process, and most tests count on one job at a time. */
+  private final ComputeThreads threadsBefore = new ComputeThreads(1).install();
+
   private CassandraSession session;
   private EmbeddingTable table;
   private RedisExchange exchange;
@@ -79,6 +84,45 @@ class EncodingIT {
     assertThat(others.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
     exchange.close();
     session.close();
+    threadsBefore.install().close();
+  }
+
+  @Test
+  void fiveThreadsEncodeAtOnceAndStoreTheSameRecords() throws IOException {
+    new ComputeThreads(5).install().close();
+    Set<Thread> working = ConcurrentHashMap.newKeySet();
+
+    List<String> workers =
+        own(
+            "worker-1",
+            () -> {
+              working.add(Thread.currentThread());
+              waitFor(() -> working.size() >= 5);
+            });
+
+    assertThat(workers).hasSize(6);
+    assertThat(pictures.itemsEncoded).hasValue(55);
+    assertThat(pictures.chunksRead).hasValue(4);
+    assertThat(pictures.encodersOpened).hasValue(1);
+    assertComplete(pictures);
+  }
+
+  @Test
+  void aWorkerLeavesOthersTheJobsBeyondItsThreads() throws IOException {
+    new ComputeThreads(2).install().close();
+    AtomicBoolean ownerWorks = new AtomicBoolean();
+    var unused = help("worker-2", null, LONG_CLAIM, () -> waitFor(ownerWorks::get));
+
+    List<String> workers =
+        own(
+            "worker-1",
+            () -> {
+              ownerWorks.set(true);
+              waitFor(() -> missingJobs() <= 2);
+            });
+
+    assertThat(workers).hasSize(6).filteredOn("worker-1"::equals).hasSize(2);
+    assertComplete(pictures);
   }
 
   @Test
@@ -105,7 +149,7 @@ class EncodingIT {
   void joinsTheResultsOfJobsIntoFullChunks() throws IOException {
     NumberedPictures many = new NumberedPictures(2, 3_300);
     try (EncodedDataset dataset = many.on("worker-1", table, () -> {})) {
-      dataset.missing(() -> {}).keySet().forEach(job -> dataset.run(job, () -> {}));
+      dataset.missing(() -> {}).keySet().forEach(job -> dataset.run(List.of(job), () -> {}));
 
       assertThat(dataset.chunks(Split.TRAINING).chunks()).isEqualTo(2);
     }
