@@ -26,6 +26,11 @@ public interface ItemPreparer {
    */
   PreparedItem prepare(Item item);
 
+  /** The same in two parts. Several threads may call this at once, but not its results. */
+  default ItemSink.PendingItem start(Item item) {
+    return () -> prepare(item);
+  }
+
   /**
    * Reads a file with many items.
    *

@@ -15,9 +15,27 @@ public interface ItemSink {
     PreparedItem prepare() throws IOException;
   }
 
+  /** Does the part of a conversion that any thread may do. May throw like {@link PendingItem}. */
+  @FunctionalInterface
+  interface IndependentItem {
+    /** Returns the rest, which runs on the sink's thread, in the order of the items. */
+    PendingItem start() throws IOException;
+  }
+
   /** Called once, before the first item. */
   void begin(List<String> columns, @Nullable LabelColumn label) throws IOException;
 
   /** Prepares an item at once. It has an original cell for each column. */
   void add(String name, List<String> cells, PendingItem item) throws IOException;
+
+  /**
+   * Prepares an item together with others, at the latest in {@link #flush}.
+   *
+   * @param bytes about how much memory its input takes until then
+   */
+  void addIndependent(String name, List<String> cells, long bytes, IndependentItem item)
+      throws IOException;
+
+  /** Finishes all items that were added. */
+  void flush() throws IOException;
 }

@@ -68,6 +68,12 @@ final class PictureItemPreparer implements ItemPreparer {
     return new PreparedItem(content(bytes(((Item.Values) item).values())), null, List.of());
   }
 
+  @Override
+  public ItemSink.PendingItem start(Item item) {
+    PreparedItem prepared = prepare(item);
+    return () -> prepared;
+  }
+
   private PreparedItem decode(Item.Picture picture) {
     try {
       PredictionItem made =

@@ -87,6 +87,21 @@ final class PredictionRowNotes {
     }
   }
 
+  /** Adds the notes of a further row, except its gaps, which are not unusual in a whole file. */
+  void addRow(PredictionRowNotes row) {
+    addAll(missing, row.missing);
+    addAll(unknown, row.unknown);
+    addAll(shares, row.shares);
+    row.textNotes.forEach((note, count) -> textNotes.merge(note, count, Long::sum));
+  }
+
+  private static void addAll(Map<String, Cells> notes, Map<String, Cells> further) {
+    further.forEach(
+        (name, cells) ->
+            notes.computeIfAbsent(name, key -> new Cells(cells.input, cells.first)).count +=
+                cells.count);
+  }
+
   private static void add(Map<String, Cells> notes, InputColumn input, CharSequence text) {
     notes.computeIfAbsent(input.name(), name -> new Cells(input, Words.printable(text.toString())))
         .count++;

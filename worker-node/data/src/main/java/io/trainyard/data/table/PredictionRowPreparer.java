@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,13 @@ public final class PredictionRowPreparer {
   private final RowPreparer preparer;
   private final List<String> meanings;
   private final PredictionRowNotes notes = new PredictionRowNotes();
-  private PredictionRowNotes lastRow = new PredictionRowNotes();
+
+  /**
+   * A row whose notes do not count yet.
+   *
+   * @param sentences about its cells that were unreadable or filled
+   */
+  record Encoded(ItemContent content, PredictionRowNotes notes, List<String> sentences) {}
 
   /** Encodes rows whose cells are written like those of the training data. */
   public PredictionRowPreparer(TablePreparation preparation) {
@@ -92,25 +97,39 @@ public final class PredictionRowPreparer {
    *     ignored.
    */
   public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
-    lastRow = new PredictionRowNotes();
-    @Nullable Object[] cells = cells(row);
+    return finish(start(row));
+  }
+
+  /** Adds the notes of a row to those of the earlier ones. */
+  ItemContent finish(Encoded row) {
+    notes.addRow(row.notes());
+    return row.content();
+  }
+
+  /** Changes nothing, so several threads may call it at once. */
+  Encoded start(Map<String, ? extends @Nullable Object> row) {
+    PredictionRowNotes ofRow = new PredictionRowNotes();
+    @Nullable Object[] cells = cells(row, ofRow);
     double[] values = new double[inputs.size()];
     for (int i = 0; i < values.length; i++) {
       Object cell = cells[i];
-      values[i] = cell == null ? Double.NaN : usable(inputs.get(i), cell, value(i, cell));
+      values[i] =
+          cell == null ? Double.NaN : usable(inputs.get(i), cell, value(i, cell, ofRow), ofRow);
       if (Double.isNaN(values[i])) {
-        lastRow.addFilled(inputs.get(i));
+        ofRow.addFilled(inputs.get(i));
       }
     }
     List<String> cutTexts =
         IntStream.range(0, texts.size())
-            .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i]))
+            .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i], ofRow))
             .toList();
-    return new ItemContent(preparer.encode(values, cutTexts), cutTexts);
+    return new Encoded(
+        new ItemContent(preparer.encode(values, cutTexts), cutTexts), ofRow, ofRow.sentences());
   }
 
   /** The cell of each input and text. */
-  private @Nullable Object[] cells(Map<String, ? extends @Nullable Object> row) {
+  private @Nullable Object[] cells(
+      Map<String, ? extends @Nullable Object> row, PredictionRowNotes ofRow) {
     @Nullable Object[] cells = new Object[names.size()];
     Map<String, Object> folded = null;
     for (int i = 0; i < cells.length; i++) {
@@ -120,18 +139,17 @@ public final class PredictionRowPreparer {
         folded = folded == null ? fold(row) : folded;
         cells[i] = folded.get(name.toLowerCase(Locale.ROOT));
         if (i < inputs.size() && !folded.containsKey(name.toLowerCase(Locale.ROOT))) {
-          InputColumn input = inputs.get(i);
-          note(all -> all.addMissing(input));
+          ofRow.addMissing(inputs.get(i));
         }
       }
     }
     return cells;
   }
 
-  private String text(TextColumn column, @Nullable Object cell) {
+  private String text(TextColumn column, @Nullable Object cell, PredictionRowNotes ofRow) {
     String text = cell == null ? "" : TextCells.of(written(cell));
     String cut = TextSlots.cut(text, column.bytes());
-    note(all -> all.checkText(column, text, cut));
+    ofRow.checkText(column, text, cut);
     return cut;
   }
 
@@ -146,19 +164,19 @@ public final class PredictionRowPreparer {
   }
 
   /** A number that no network can compute with counts as missing. */
-  private double usable(InputColumn input, Object cell, double value) {
+  private double usable(InputColumn input, Object cell, double value, PredictionRowNotes ofRow) {
     if (input instanceof NumberInput number
         && Math.abs(value - number.mean()) > FARTHEST * number.deviation()) {
-      note(all -> all.addUnknown(input, CellText.of(cell.toString())));
+      ofRow.addUnknown(input, CellText.of(cell.toString()));
       return Double.NaN;
     }
     return value;
   }
 
-  private double value(int input, Object cell) {
+  private double value(int input, Object cell, PredictionRowNotes ofRow) {
     boolean number = inputs.get(input) instanceof NumberInput;
     if (number && cell instanceof Number known) {
-      note(all -> all.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), ""));
+      ofRow.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
       return number((NumberInput) inputs.get(input), known.doubleValue());
     }
     if (number && cell instanceof Boolean truth) {
@@ -168,9 +186,9 @@ public final class PredictionRowPreparer {
     CellText parsed = CellText.of(text);
     double value = parsers.get(input).parse(parsed);
     if (number ? Double.isNaN(value) : value == CategoryCells.OTHER) {
-      note(all -> all.addUnknown(inputs.get(input), parsed));
+      ofRow.addUnknown(inputs.get(input), parsed);
     } else if (inputs.get(input) instanceof NumberInput known) {
-      note(all -> all.checkPercentage(known, value, text));
+      ofRow.checkPercentage(known, value, text);
     }
     return value;
   }
@@ -193,16 +211,6 @@ public final class PredictionRowPreparer {
       case DATE_YEAR_FIRST, DATE_DAY_FIRST, DATE_MONTH_FIRST -> true;
       case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> false;
     };
-  }
-
-  private void note(Consumer<PredictionRowNotes> note) {
-    note.accept(notes);
-    note.accept(lastRow);
-  }
-
-  /** The cells of the row encoded last that were unreadable or filled, one sentence each. */
-  public List<String> notesOfLastRow() {
-    return lastRow.sentences();
   }
 
   /**

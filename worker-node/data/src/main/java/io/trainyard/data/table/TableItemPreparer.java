@@ -6,7 +6,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
-import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
@@ -28,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts rows, or the values of their cells, for one request. */
 final class TableItemPreparer implements ItemPreparer {
   private static final int MAX_SHOWN_COLUMNS = 10;
+  private static final int EMPTY_CELL_BYTES = 100;
 
   private final TablePreparation preparation;
   private final PredictionRowPreparer rows;
@@ -56,13 +56,23 @@ final class TableItemPreparer implements ItemPreparer {
 
   @Override
   public PreparedItem prepare(Item item) {
-    return prepare(rows, cells(item));
+    return finish(rows, rows.start(cells(item)));
   }
 
-  private static PreparedItem prepare(
+  @Override
+  public ItemSink.PendingItem start(Item item) {
+    return start(rows, cells(item));
+  }
+
+  private static ItemSink.PendingItem start(
       PredictionRowPreparer rows, Map<String, ? extends @Nullable Object> row) {
-    ItemContent content = rows.encode(row);
-    return new PreparedItem(content, null, rows.notesOfLastRow());
+    PredictionRowPreparer.Encoded encoded = rows.start(row);
+    return () -> finish(rows, encoded);
+  }
+
+  private static PreparedItem finish(
+      PredictionRowPreparer rows, PredictionRowPreparer.Encoded row) {
+    return new PreparedItem(rows.finish(row), null, row.sentences());
   }
 
   @Override
@@ -75,10 +85,21 @@ final class TableItemPreparer implements ItemPreparer {
       for (var row = table.next(); row.isPresent(); row = table.next()) {
         var cells = row.get();
         number++;
-        sink.add(Long.toString(number), List.copyOf(cells.values()), () -> prepare(ofFile, cells));
+        List<String> texts = List.copyOf(cells.values());
+        sink.addIndependent(
+            Long.toString(number), texts, memory(texts), () -> start(ofFile, cells));
       }
+      sink.flush();
       return ofFile.notes();
     }
+  }
+
+  private static long memory(List<String> cells) {
+    long bytes = 0;
+    for (String cell : cells) {
+      bytes += EMPTY_CELL_BYTES + (long) Character.BYTES * cell.length();
+    }
+    return bytes;
   }
 
   private ItemSink.@Nullable LabelColumn labelColumn(List<String> columns) {

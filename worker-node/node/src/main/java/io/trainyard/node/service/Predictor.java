@@ -80,7 +80,10 @@ public interface Predictor {
     /** The name of its file, or its number from 1. */
     String name();
 
-    /** Throws a TrainyardException if this single item is not valid. */
+    /** About how much memory its input takes; 0 if it is on disk. */
+    long bytes();
+
+    /** Any thread may call it. Throws a TrainyardException if this single item is not valid. */
     Item content() throws IOException;
   }
 
@@ -98,5 +101,15 @@ public interface Predictor {
      * @param cells the item's original cells, one for each column
      */
     void add(List<String> cells, ItemPrediction prediction) throws IOException;
+
+    /** The same in two parts. Several threads may call this at once; the results run in order. */
+    default Delivery format(List<String> cells, ItemPrediction prediction) {
+      return () -> add(cells, prediction);
+    }
+  }
+
+  /** Hands on a prediction that is formatted already. */
+  interface Delivery {
+    void run() throws IOException;
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
+import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,7 +52,7 @@ final class CsvPredictions implements PredictionReceiver {
       header.add(unused(Remarks.UNFAMILIAR, header));
       header.add(unused(Remarks.NOTES, header));
     }
-    writeLine(header);
+    out.write(bytes(header));
   }
 
   private static List<String> classColumns(int classes) {
@@ -72,6 +73,11 @@ final class CsvPredictions implements PredictionReceiver {
 
   @Override
   public void add(List<String> cells, ItemPrediction prediction) throws IOException {
+    format(cells, prediction).run();
+  }
+
+  @Override
+  public Delivery format(List<String> cells, ItemPrediction prediction) {
     List<String> line = new ArrayList<>(cells.subList(0, Math.min(columns, cells.size())));
     while (line.size() < columns) {
       line.add("");
@@ -92,10 +98,11 @@ final class CsvPredictions implements PredictionReceiver {
           Objects.requireNonNullElseGet(
               prediction.error(), () -> String.join(" ", prediction.remarks())));
     }
-    writeLine(line);
+    byte[] bytes = bytes(line);
+    return () -> out.write(bytes);
   }
 
-  private void writeLine(List<String> cells) throws IOException {
-    out.write(Csv.lineWithoutFormulas(cells).getBytes(StandardCharsets.UTF_8));
+  private static byte[] bytes(List<String> cells) {
+    return Csv.lineWithoutFormulas(cells).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -34,6 +34,9 @@ final class JsonItems implements ItemReader, AutoCloseable {
   private static final String FORM =
       "Send a list of rows, or an object with one list: \"rows\", \"items\" or \"pictures\"";
 
+  /** A parsed row is larger than its text. */
+  private static final int TREE_BYTES_PER_BYTE = 20;
+
   private final PredictionsQuery query;
   private final JsonParser json;
   private final String list;
@@ -122,7 +125,9 @@ final class JsonItems implements ItemReader, AutoCloseable {
     if (json.nextToken() == JsonToken.END_ARRAY) {
       return Optional.empty();
     }
+    long start = position();
     JsonNode element = json.readValueAsTree();
+    long bytes = (position() - start) * (element.isTextual() ? 1 : TREE_BYTES_PER_BYTE);
     String number = Integer.toString(++count);
     return Optional.of(
         new ReadItem() {
@@ -132,10 +137,20 @@ final class JsonItems implements ItemReader, AutoCloseable {
           }
 
           @Override
+          public long bytes() {
+            return bytes;
+          }
+
+          @Override
           public Item content() {
             return item(element);
           }
         });
+  }
+
+  /** The parser counts bytes for UTF-8, and characters for other encodings. */
+  private long position() {
+    return Math.max(json.currentLocation().getByteOffset(), json.currentLocation().getCharOffset());
   }
 
   private Item item(JsonNode element) {

@@ -39,14 +39,19 @@ final class PictureItems implements ItemReader {
       }
 
       @Override
+      public long bytes() {
+        return 0;
+      }
+
+      @Override
       public Item content() throws IOException {
         return new Item.Picture(
-            Files.size(file.path()), () -> bytes(file), query.invert(), query.fit());
+            Files.size(file.path()), () -> readAll(file), query.invert(), query.fit());
       }
     };
   }
 
-  private static byte[] bytes(UploadedFile file) {
+  private static byte[] readAll(UploadedFile file) {
     try {
       return Files.readAllBytes(file.path());
     } catch (IOException e) {

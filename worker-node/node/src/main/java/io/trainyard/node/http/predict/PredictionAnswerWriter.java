@@ -5,6 +5,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.node.http.ClientDisconnectedException;
 import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.service.Predictor;
+import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.BufferedOutputStream;
@@ -85,10 +86,18 @@ record PredictionAnswerWriter(
 
       @Override
       public void add(List<String> cells, ItemPrediction prediction) throws IOException {
-        if (clientGone.getAsBoolean()) {
-          throw new ClientDisconnectedException("The client did not wait for its predictions.");
-        }
-        receiver.add(cells, prediction);
+        format(cells, prediction).run();
+      }
+
+      @Override
+      public Delivery format(List<String> cells, ItemPrediction prediction) {
+        Delivery delivery = receiver.format(cells, prediction);
+        return () -> {
+          if (clientGone.getAsBoolean()) {
+            throw new ClientDisconnectedException("The client did not wait for its predictions.");
+          }
+          delivery.run();
+        };
       }
     };
   }

@@ -7,6 +7,8 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,10 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the items of a request, so that many go through the network together, and hands on their
- * predictions in order. Not thread-safe.
+ * predictions in order. Items are prepared and formatted on all free threads. Not thread-safe.
  */
 final class PredictionBatch implements ItemSink {
   private static final int THRESHOLD_DIGITS = 6;
+
+  /** Of inputs that wait to be prepared together. */
+  private static final long MAX_WAITING_BYTES = 8 << 20;
 
   private final StoredNetworks networks;
   private final OpenModel model;
@@ -27,6 +32,8 @@ final class PredictionBatch implements ItemSink {
   private final boolean strict;
   private final PredictionReceiver receiver;
   private final List<Entry> entries = new ArrayList<>();
+  private final List<Waiting> waiting = new ArrayList<>();
+  private long waitingBytes;
   private @Nullable ClassAgreement agreement;
   private long items;
   private long failures;
@@ -50,6 +57,10 @@ final class PredictionBatch implements ItemSink {
   private record Entry(
       String name, List<String> cells, @Nullable PreparedItem item, @Nullable String error) {}
 
+  private record Waiting(String name, List<String> cells, IndependentItem item) {}
+
+  private record Formatted(ItemPrediction prediction, Delivery delivery) {}
+
   @Override
   public void begin(List<String> columns, @Nullable LabelColumn label) throws IOException {
     agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
@@ -58,6 +69,51 @@ final class PredictionBatch implements ItemSink {
 
   @Override
   public void add(String name, List<String> cells, PendingItem pending) throws IOException {
+    prepareWaiting();
+    enter(name, cells, pending);
+  }
+
+  @Override
+  public void addIndependent(String name, List<String> cells, long bytes, IndependentItem item)
+      throws IOException {
+    waiting.add(new Waiting(name, cells, item));
+    waitingBytes += bytes;
+    if (waitingBytes >= MAX_WAITING_BYTES || entries.size() + waiting.size() >= model.batchSize()) {
+      prepareWaiting();
+    }
+  }
+
+  @Override
+  public void flush() throws IOException {
+    prepareWaiting();
+    predict();
+  }
+
+  private void prepareWaiting() throws IOException {
+    if (waiting.isEmpty()) {
+      return;
+    }
+    List<PendingItem> started =
+        ComputeThreads.shared().map(waiting.size(), i -> start(waiting.get(i).item()));
+    for (int i = 0; i < started.size(); i++) {
+      enter(waiting.get(i).name(), waiting.get(i).cells(), started.get(i));
+    }
+    waiting.clear();
+    waitingBytes = 0;
+  }
+
+  /** The fault of an item must not stop the others, so it is thrown in the item's turn. */
+  private static PendingItem start(IndependentItem item) throws IOException {
+    try {
+      return item.start();
+    } catch (TrainyardException e) {
+      return () -> {
+        throw e;
+      };
+    }
+  }
+
+  private void enter(String name, List<String> cells, PendingItem pending) throws IOException {
     items++;
     try {
       PreparedItem item = pending.prepare();
@@ -70,12 +126,24 @@ final class PredictionBatch implements ItemSink {
       entries.add(new Entry(name, cells, null, error));
     }
     if (entries.size() >= model.batchSize()) {
-      flush();
+      predict();
     }
   }
 
-  /** Hands on the predictions for all items that were added. */
-  void flush() throws IOException {
+  /** Hands on the predictions for all items that are prepared. */
+  private void predict() throws IOException {
+    List<StoredNetworks.@Nullable Answer> answers = answers();
+    List<Formatted> formatted =
+        ItemPieces.map(entries.size(), i -> format(entries.get(i), answers.get(i)));
+    for (int i = 0; i < entries.size(); i++) {
+      count(entries.get(i), formatted.get(i).prediction());
+      formatted.get(i).delivery().run();
+    }
+    entries.clear();
+  }
+
+  /** One for each entry; null for those without an item. */
+  private List<StoredNetworks.@Nullable Answer> answers() {
     List<ItemContent> contents =
         entries.stream()
             .map(Entry::item)
@@ -84,23 +152,31 @@ final class PredictionBatch implements ItemSink {
             .toList();
     List<StoredNetworks.Answer> answers =
         contents.isEmpty() ? List.of() : networks.predict(model, contents);
+    List<StoredNetworks.@Nullable Answer> ofEntries = new ArrayList<>();
     int next = 0;
     for (Entry entry : entries) {
-      PreparedItem item = entry.item();
-      ItemPrediction prediction =
-          item == null
-              ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
-              : Answers.of(model, entry.name(), item, answers.get(next++), top);
-      if (prediction.error() != null && failures++ == 0) {
-        firstFailure = entry.name() + ": " + prediction.error();
-      }
-      unfamiliar += Boolean.TRUE.equals(prediction.unfamiliar()) ? 1 : 0;
-      if (agreement != null) {
-        agreement.add(entry.cells(), prediction);
-      }
-      receiver.add(entry.cells(), prediction);
+      ofEntries.add(entry.item() == null ? null : answers.get(next++));
     }
-    entries.clear();
+    return ofEntries;
+  }
+
+  private Formatted format(Entry entry, StoredNetworks.@Nullable Answer answer) {
+    PreparedItem item = entry.item();
+    ItemPrediction prediction =
+        item == null || answer == null
+            ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
+            : Answers.of(model, entry.name(), item, answer, top);
+    return new Formatted(prediction, receiver.format(entry.cells(), prediction));
+  }
+
+  private void count(Entry entry, ItemPrediction prediction) {
+    if (prediction.error() != null && failures++ == 0) {
+      firstFailure = entry.name() + ": " + prediction.error();
+    }
+    unfamiliar += Boolean.TRUE.equals(prediction.unfamiliar()) ? 1 : 0;
+    if (agreement != null) {
+      agreement.add(entry.cells(), prediction);
+    }
   }
 
   /** Counts the items that are unfamiliar, and those without an answer, with the first reason. */

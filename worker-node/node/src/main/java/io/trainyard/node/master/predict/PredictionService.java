@@ -166,8 +166,10 @@ public final class PredictionService implements Predictor {
     sink.begin(List.of("item"), null);
     for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
       ReadItem item = read.get();
-      sink.add(item.name(), List.of(item.name()), () -> preparer.prepare(item.content()));
+      sink.addIndependent(
+          item.name(), List.of(item.name()), item.bytes(), () -> preparer.start(item.content()));
     }
+    sink.flush();
     return preparer.notes();
   }
 

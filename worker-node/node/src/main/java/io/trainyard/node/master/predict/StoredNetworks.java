@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,10 +70,9 @@ final class StoredNetworks {
     float[][] answers = classify(model, inputs);
     Familiarity test = model.familiarity();
     List<InputColumn> columns = model.provenance().kind().columns();
-    return IntStream.range(0, answers.length)
-        .mapToObj(
-            i -> new Answer(answers[i], test == null ? null : test.judge(inputs.get(i), columns)))
-        .toList();
+    return ItemPieces.map(
+        answers.length,
+        i -> new Answer(answers[i], test == null ? null : test.judge(inputs.get(i), columns)));
   }
 
   /** The numbers that the network receives for each item. */

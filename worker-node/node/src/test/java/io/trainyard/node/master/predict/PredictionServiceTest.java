@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.model.ItemPrediction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,19 +26,26 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.Item;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.Predictor;
+import io.trainyard.node.service.Predictor.Items;
+import io.trainyard.node.service.Predictor.PredictionReceiver;
+import io.trainyard.node.service.Predictor.ReadItem;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,6 +177,48 @@ class PredictionServiceTest {
         new Item.Picture(new byte[] {1, 2, 3}, Invert.AUTO, Fit.AUTO),
         ErrorCode.INVALID_ITEM,
         "is not a PNG, JPEG");
+  }
+
+  @Test
+  void oneAndFiveThreadsGiveTheSamePredictionsForPictures() throws IOException {
+    finished("run-a", 1);
+    List<ReadItem> items = new ArrayList<>();
+    for (int i = 0; i < 300; i++) {
+      Item broken = new Item.Picture(new byte[3], Invert.AUTO, Fit.AUTO);
+      items.add(new Listed("p" + i, 500_000, i % 100 == 7 ? broken : picture(i % 40 * 9 + 1, 5)));
+    }
+
+    List<ItemPrediction> predictions = onThreads(5, items);
+
+    assertThat(predictions).hasSize(300).isEqualTo(onThreads(1, items));
+    assertThat(predictions)
+        .filteredOn(prediction -> prediction.error() != null)
+        .containsExactly(predictions.get(7), predictions.get(107), predictions.get(207));
+  }
+
+  private record Listed(String name, long bytes, Item content) implements ReadItem {}
+
+  private List<ItemPrediction> onThreads(int threads, List<ReadItem> items) throws IOException {
+    List<ItemPrediction> predictions = new ArrayList<>();
+    PredictionReceiver receiver =
+        new PredictionReceiver() {
+          @Override
+          public void begin(List<String> columns, int classes) {}
+
+          @Override
+          public void add(List<String> cells, ItemPrediction prediction) {
+            predictions.add(prediction);
+          }
+        };
+    Queue<ReadItem> rest = new ArrayDeque<>(items);
+    Items listed = new Items.Listed(Item.Picture.class, () -> Optional.ofNullable(rest.poll()));
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try {
+      predictionService.predictAll("run-a", listed, 3, receiver);
+      return predictions;
+    } finally {
+      before.install().close();
+    }
   }
 
   @Test

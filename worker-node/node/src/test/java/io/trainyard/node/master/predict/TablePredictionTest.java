@@ -26,6 +26,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.table.InventedExamples;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.node.run.RunScenario;
@@ -276,6 +277,31 @@ class TablePredictionTest {
 
   private PredictionList classifyTable(String text, List<ItemPrediction> into) throws IOException {
     return classifyTable(predictionService, text, into);
+  }
+
+  @Test
+  void oneAndFiveThreadsGiveTheSamePredictionsAndNotes() throws IOException {
+    store(PASSENGERS.itemSize(), PASSENGERS);
+    StringBuilder table = new StringBuilder("name,age,sex,pet\n");
+    for (int i = 1; i <= 1000; i++) {
+      String age = i % 100 == 0 ? "old" + i : Double.toString(i / 10.0);
+      table.append("P%d,%s,%s,cat\n".formatted(i, age, i % 3 == 0 ? "male" : "female"));
+    }
+
+    assertThat(onThreads(5, table.toString())).isEqualTo(onThreads(1, table.toString()));
+  }
+
+  private List<Object> onThreads(int threads, String table) throws IOException {
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try {
+      List<ItemPrediction> predictions = new ArrayList<>();
+      List<String> notes = classifyTable(predictionService, table, predictions).notes();
+      assertThat(predictions).hasSize(1000);
+      assertThat(notes).anyMatch(note -> note.contains("10 cells") && note.contains("\"old100\""));
+      return List.of(predictions, notes);
+    } finally {
+      before.install().close();
+    }
   }
 
   private PredictionList classifyTable(Predictor predictor, String text, List<ItemPrediction> into)
