@@ -7,6 +7,7 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.sharing.ComputerName;
 import io.trainyard.localcluster.sharing.GatewayAddress;
@@ -38,6 +39,9 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(names = "--workers", paramLabel = "N")
   private int workers = Topology.standard().workers();
 
+  @Option(names = "--threads", paramLabel = "N")
+  private @Nullable Integer threads;
+
   @Option(names = "--name")
   private @Nullable String name;
 
@@ -53,13 +57,14 @@ public final class JoinCommand implements Callable<Integer> {
     if (workers < 1) {
       throw new UsageException("--workers must be at least 1.");
     }
-    // Before the token is used up, because both can be refused.
+    // Before the token is used up, because all three can be refused.
     Topology topology = Topology.joined(workers);
+    ThreadLimit limit = threads == null ? null : new ThreadLimit(threads);
     RequestedPorts ports =
         RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", ""));
     if (joined.exists()) {
       move(joined, gateway);
-      return start(topology, ports);
+      return start(topology, ports, limit);
     }
     if (token.isEmpty()) {
       throw new UsageException(
@@ -75,7 +80,7 @@ public final class JoinCommand implements Callable<Integer> {
         gateway.call(parsed.fingerprint(), client -> client.join(parsed.secret(), name()));
     joined.create(
         new JoinedCluster(gateway.host(), gateway.port(), parsed.fingerprint(), membership));
-    return start(topology, ports);
+    return start(topology, ports, limit);
   }
 
   /** Updates the address of the cluster that this computer has already joined. */
@@ -95,11 +100,11 @@ public final class JoinCommand implements Callable<Integer> {
     now.at(gateway.host(), gateway.port()).write(folder.joinedClusterFile());
   }
 
-  private Integer start(Topology topology, RequestedPorts ports)
+  private Integer start(Topology topology, RequestedPorts ports, @Nullable ThreadLimit limit)
       throws IOException, InterruptedException {
     TrainyardHome home = console.home();
     SupervisorClient supervisorClient = new SupervisorClient(home);
-    SupervisorOptions wanted = SupervisorOptions.of(home, topology, ports);
+    SupervisorOptions wanted = SupervisorOptions.of(home, topology, ports).withThreads(limit);
     LocalClusterStatus ready =
         new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
     new LocalClusterStatusPrinter(console).print(ready, false);

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(names = "--workers", paramLabel = "N")
   private @Nullable Integer workers;
+
+  @Option(names = "--threads", paramLabel = "N")
+  private @Nullable Integer threads;
 
   @Option(names = "--detach")
   private boolean detach;
@@ -70,7 +74,9 @@ public final class UpCommand implements Callable<Integer> {
     }
     TrainyardHome home = console.home();
     SupervisorClient supervisorClient = new SupervisorClient(home);
-    SupervisorOptions wanted = SupervisorOptions.of(home, topology(), ports());
+    SupervisorOptions wanted =
+        SupervisorOptions.of(home, topology(), ports())
+            .withThreads(threads == null ? null : new ThreadLimit(threads));
     if (wanted.topology().isJoined() && (full || servicesOnly || share)) {
       throw new UsageException(
           "This computer has joined the cluster of another one, so it starts only workers. For a"
@@ -94,10 +100,10 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void rejectLocalClusterOptions() {
-    if (full || servicesOnly || share || !ports.isEmpty()) {
+    if (full || servicesOnly || share || threads != null || !ports.isEmpty()) {
       throw new UsageException(
-          "--full, --port, --share and --services-only work with the local cluster only. Variables such as"
-              + " MASTER_PORT set the ports of the cluster in containers; see docs/compose.md.");
+          "--full, --port, --share, --threads and --services-only work with the local cluster only."
+              + " Variables such as MASTER_PORT set the ports of the cluster in containers; see docs/compose.md.");
     }
   }
 
@@ -134,6 +140,12 @@ public final class UpCommand implements Callable<Integer> {
           "The local cluster is running with a different number of workers: "
               + running.workers()
               + ". Change it with `trainyard worker`, or stop the cluster with `trainyard down`.");
+    }
+    if (threads != null && !threads.equals(running.threads())) {
+      throw new LocalClusterException(
+          "The local cluster is running with a different number of threads"
+              + (running.threads() == null ? "" : ": " + running.threads())
+              + ". Stop it with `trainyard down` first.");
     }
   }
 }

@@ -59,6 +59,19 @@ class LocalClusterCommandsTest {
   }
 
   @Test
+  void upAndJoinRefuseZeroThreadsBeforeTheyStartAnything() {
+    CommandSession commandSession = new CommandSession(home, false, "");
+    String refusal = "A computer can have 1 to 1024 threads, not 0.";
+
+    assertThat(commandSession.run("up", "--threads", "0")).isEqualTo(1);
+    assertThat(commandSession.err().strip()).isEqualTo(refusal);
+    assertThat(commandSession.run("join", "127.0.0.1:1", "TOKEN", "--threads", "0")).isEqualTo(1);
+    assertThat(commandSession.err().strip()).isEqualTo(refusal);
+    assertThat(commandSession.run("up", "--compose", "--threads", "2")).isEqualTo(2);
+    assertThat(commandSession.err()).contains("--threads");
+  }
+
+  @Test
   void everyCommandHasHelp() {
     CommandSession commandSession = new CommandSession(home, false, "");
 

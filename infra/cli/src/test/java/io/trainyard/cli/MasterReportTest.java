@@ -27,7 +27,8 @@ class MasterReportTest {
           Map.of(),
           null,
           null,
-          List.of());
+          List.of(),
+          null);
 
   @Test
   void aLostWorkerIsNeitherUpNorAtWorkAndRunsHaveTheirNames() {

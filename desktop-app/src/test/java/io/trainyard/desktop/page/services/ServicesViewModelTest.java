@@ -49,7 +49,8 @@ class ServicesViewModelTest {
             Map.of(),
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     List<ServiceSummary> workers =
         new ServicesViewModel(
@@ -217,7 +218,8 @@ class ServicesViewModelTest {
         Map.of(),
         null,
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static ServiceStatus worker(String name, State state) {

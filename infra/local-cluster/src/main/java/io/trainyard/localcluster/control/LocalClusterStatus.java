@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedAside where this start moved the data of another configuration
  * @param failure one sentence, if the start failed
  * @param excerpt the last log lines of the service that failed
+ * @param threads the most that compute at a time; null while it starts, and from older supervisors
  */
 public record LocalClusterStatus(
     LocalClusterPhase phase,
@@ -30,7 +31,8 @@ public record LocalClusterStatus(
     Map<String, Long> memory,
     @Nullable String movedAside,
     @Nullable String failure,
-    List<String> excerpt) {
+    List<String> excerpt,
+    @Nullable Integer threads) {
   public LocalClusterStatus {
     services = List.copyOf(services);
     memory = Map.copyOf(memory);

@@ -66,6 +66,7 @@ public final class SupervisorLauncher {
     command.addAll(options.arguments());
     ProcessBuilder builder = new ProcessBuilder(command);
     defaults.forEach(builder.environment()::putIfAbsent);
+    builder.environment().putAll(options.environment());
     Process supervisor =
         builder
             .directory(classPath.folder().toFile())

@@ -3,13 +3,25 @@ package io.trainyard.localcluster.control;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The command-line arguments of the supervisor. */
-public record SupervisorOptions(TrainyardHome home, Topology topology, RequestedPorts ports) {
+/**
+ * What the supervisor is started with.
+ *
+ * @param threads null leaves it to the environment
+ */
+public record SupervisorOptions(
+    TrainyardHome home, Topology topology, RequestedPorts ports, @Nullable ThreadLimit threads) {
   private static final int COUNT = 7;
+
+  public SupervisorOptions(TrainyardHome home, Topology topology, RequestedPorts ports) {
+    this(home, topology, ports, null);
+  }
 
   /**
    * What to start in this folder. On a computer that has joined the cluster of another one, these
@@ -19,6 +31,17 @@ public record SupervisorOptions(TrainyardHome home, Topology topology, Requested
     Topology joined = Topology.joined(topology.workers());
     boolean isJoined = new LocalClusterFolder(home.localClusterFolder(joined.name())).isJoined();
     return new SupervisorOptions(home, isJoined ? joined : topology, ports);
+  }
+
+  public SupervisorOptions withThreads(@Nullable ThreadLimit limit) {
+    return new SupervisorOptions(home, topology, ports, limit);
+  }
+
+  /** Variables that replace those of the user. */
+  Map<String, String> environment() {
+    return threads == null
+        ? Map.of()
+        : Map.of(ThreadLimit.VARIABLE, Integer.toString(threads.threads()));
   }
 
   List<String> arguments() {

@@ -4,6 +4,7 @@ import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.process.ProcessMemory;
 import io.trainyard.localcluster.process.ServiceLogFile;
@@ -151,7 +152,8 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
         memory(services),
         running == null ? null : running.movedAside().map(Path::toString).orElse(null),
         failure,
-        excerpt);
+        excerpt,
+        running == null ? null : ThreadLimit.of(System.getenv()).threads());
   }
 
   private LocalClusterPhase phase(@Nullable Snapshot now) {

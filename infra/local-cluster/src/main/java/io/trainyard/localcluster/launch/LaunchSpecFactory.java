@@ -53,7 +53,7 @@ public final class LaunchSpecFactory {
           case CASSANDRA -> new CassandraLaunchConfig(config).command(service);
           case REDIS ->
               new RedisLaunchConfig(config, environment.getOrDefault("PATH", "")).command(service);
-          case MASTER, WORKER -> new NodeLaunchConfig(config).command(service);
+          case MASTER, WORKER -> new NodeLaunchConfig(config, environment).command(service);
           case GATEWAY -> new GatewayLaunchConfig(config).gateway(service);
           case TUNNEL -> new GatewayLaunchConfig(config).tunnel(service);
         };
@@ -70,7 +70,7 @@ public final class LaunchSpecFactory {
 
   private Map<String, String> addedVariables(Service service) throws IOException {
     return switch (service.kind()) {
-      case MASTER, WORKER -> new NodeLaunchConfig(config).environment(service);
+      case MASTER, WORKER -> new NodeLaunchConfig(config, environment).environment(service);
       case KAFKA, CASSANDRA -> MALLOC_LIMITS;
       case REDIS, GATEWAY, TUNNEL -> Map.of();
     };

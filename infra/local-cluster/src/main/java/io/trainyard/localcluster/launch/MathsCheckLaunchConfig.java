@@ -19,7 +19,7 @@ public record MathsCheckLaunchConfig(TrainyardHome home, Installation installati
   public List<String> command(Path scratch) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
-        .add(NodeJvmTuning.forThisMachine().workerFlags(natives()))
+        .add(NodeJvmTuning.forThisMachine().workerFlags(natives(), new ThreadLimit(1)))
         .add(archives.flags(ClassDataSharing.JvmKind.WORKER, false))
         .run(classPath(), NodeLaunchConfig.MAIN, "--maths");
   }

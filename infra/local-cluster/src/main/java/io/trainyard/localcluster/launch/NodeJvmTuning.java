@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * JVM flags and environment variables for nodes. The maths library gets one thread for each worker:
- * two threads are slower on small networks, so a second worker makes better use of a second core.
+ * JVM flags and environment variables for nodes. The maths library starts no threads of its own,
+ * because a node divides the work among its threads itself.
  *
  * @param cpuFlags the features of the processor, as Linux names them; empty if unknown
  */
@@ -26,6 +26,18 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
    */
   private static final Set<String> SKYLAKE_X =
       Set.of("avx512f", "avx512bw", "avx512dq", "avx512cd", "avx512vl");
+
+  /**
+   * The largest dataset that a worker holds: 2/5 of its smallest heap. It must not grow with the
+   * heap, because a streamed dataset is shuffled differently, and the threads would change a model.
+   */
+  static final long HELD_BYTES = 259_496_344;
+
+  /** The heap of a worker with up to two threads. */
+  private static final int HEAP_MIB = 640;
+
+  private static final int HEAP_MIB_PER_THREAD = 28;
+  private static final int LARGEST_HEAP_MIB = 2560;
 
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
 
@@ -56,7 +68,9 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
     return environment;
   }
 
-  List<String> workerFlags(Path natives) {
+  /** Only the limit of the heap grows with the threads, so an idle worker takes no more memory. */
+  List<String> workerFlags(Path natives, ThreadLimit limit) {
+    int heap = HEAP_MIB + HEAP_MIB_PER_THREAD * Math.max(0, limit.threads() - 2);
     return flags(
         natives,
         // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
@@ -65,7 +79,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         "-XX:PretenureSizeThreshold=4500k",
         "-XX:NewSize=43m",
         "-Xms256m",
-        "-Xmx640m",
+        "-Xmx" + Math.min(heap, LARGEST_HEAP_MIB) + "m",
         "-Dorg.bytedeco.javacpp.maxbytes=1536m");
   }
 

@@ -40,10 +40,14 @@ final class NodeLaunchConfig {
 
   static final String MAIN = "io.trainyard.node.Main";
 
+  private static final String HELD_BYTES = "TRAINYARD_WORKER_HELD_BYTES";
+
   private final LocalClusterConfig config;
+  private final Map<String, String> inherited;
   private final NodeJvmTuning tuning = NodeJvmTuning.forThisMachine();
 
-  NodeLaunchConfig(LocalClusterConfig config) {
+  NodeLaunchConfig(LocalClusterConfig config, Map<String, String> inherited) {
+    this.inherited = inherited;
     this.config = config;
   }
 
@@ -53,7 +57,7 @@ final class NodeLaunchConfig {
         new MathsLibraryFolder(config.installation(), config.home().mathsLibrary()).folder();
     JavaCommandLine line = new JavaCommandLine(config.folder().scratch(node), logs);
     if (node.kind() == ServiceKind.WORKER) {
-      line.add(tuning.workerFlags(natives));
+      line.add(tuning.workerFlags(natives, ThreadLimit.of(inherited)));
     } else {
       line.withGuardedPorts().add(tuning.masterFlags(natives));
     }
@@ -100,6 +104,9 @@ final class NodeLaunchConfig {
     env.put("TRAINYARD_TOKEN_FILE", config.home().tokenFile().toString());
     env.put("TRAINYARD_HOME", config.home().folder().toString());
     env.put("TRAINYARD_THREADS_FILE", config.home().folder().resolve("threads").toString());
+    if (node.kind() == ServiceKind.WORKER && inherited.getOrDefault(HELD_BYTES, "").isBlank()) {
+      env.put(HELD_BYTES, Long.toString(NodeJvmTuning.HELD_BYTES));
+    }
     env.put("TRAINYARD_DATA_DIR", config.folder().data(node).toString());
     return env;
   }

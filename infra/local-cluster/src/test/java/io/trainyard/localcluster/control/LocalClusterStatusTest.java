@@ -31,7 +31,8 @@ class LocalClusterStatusTest {
             Map.of(),
             null,
             null,
-            List.of());
+            List.of(),
+            null);
 
     assertThat(
             status.faultOf(broker, new Health.Dependency("kafka", Health.State.DOWN, null, "late")))

@@ -29,7 +29,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SupervisorClientTest {
   private static final LocalClusterStatus STATUS =
       new LocalClusterStatus(
-          LocalClusterPhase.READY, "default", 2, 1, 1, List.of(), Map.of(), null, null, List.of());
+          LocalClusterPhase.READY,
+          "default",
+          2,
+          1,
+          1,
+          List.of(),
+          Map.of(),
+          null,
+          null,
+          List.of(),
+          null);
 
   @TempDir Path folder;
 

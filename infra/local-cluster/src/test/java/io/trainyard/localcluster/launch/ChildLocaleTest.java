@@ -44,7 +44,8 @@ class ChildLocaleTest {
             new ServiceEndpoints(ports, ports),
             Installation.find());
 
-    assertThat(new NodeLaunchConfig(config).environment(new Service(ServiceKind.MASTER, 1)))
+    assertThat(
+            new NodeLaunchConfig(config, Map.of()).environment(new Service(ServiceKind.MASTER, 1)))
         .containsEntry("LC_ALL", "C.UTF-8");
   }
 

@@ -22,7 +22,7 @@ class ContainerFlagsTest {
   void theScriptHasEveryFlagOfMasterAndWorker() {
     Path natives = Path.of("$natives");
 
-    assertThat(tuning.workerFlags(natives)).allMatch(this::isInScript);
+    assertThat(tuning.workerFlags(natives, new ThreadLimit(2))).allMatch(this::isInScript);
     assertThat(tuning.masterFlags(natives)).allMatch(this::isInScript);
   }
 

@@ -1,8 +1,11 @@
 package io.trainyard.localcluster.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -25,13 +28,31 @@ class NodeJvmTuningTest {
 
   @Test
   void allocatesLargeArraysInTheOldGeneration() {
-    assertThat(new NodeJvmTuning(Set.of()).workerFlags(Path.of("natives")))
+    assertThat(new NodeJvmTuning(Set.of()).workerFlags(Path.of("natives"), new ThreadLimit(2)))
         .contains("-XX:PretenureSizeThreshold=4500k");
   }
 
   @Test
+  void threadsRaiseOnlyTheLimitOfTheHeap() {
+    assertThat(workerFlags("1")).contains("-Xms256m", "-Xmx640m");
+    assertThat(workerFlags("16")).contains("-Xms256m", "-Xmx1032m");
+    assertThat(workerFlags("1024")).contains("-Xms256m", "-Xmx2560m");
+  }
+
+  @Test
+  void refusesThreadsThatAreNoNumber() {
+    assertThatThrownBy(() -> workerFlags("all"))
+        .hasMessage("TRAINYARD_THREADS must be a whole number, not all.");
+  }
+
+  private static List<String> workerFlags(String threads) {
+    ThreadLimit limit = ThreadLimit.of(Map.of("TRAINYARD_THREADS", threads));
+    return new NodeJvmTuning(Set.of()).workerFlags(Path.of("natives"), limit);
+  }
+
+  @Test
   void limitsMemoryInsideAndOutsideTheHeap() {
-    assertThat(new NodeJvmTuning(Set.of()).workerFlags(Path.of("natives")))
+    assertThat(new NodeJvmTuning(Set.of()).workerFlags(Path.of("natives"), new ThreadLimit(2)))
         .anyMatch(flag -> flag.startsWith("-Xmx"))
         .anyMatch(flag -> flag.startsWith("-Dorg.bytedeco.javacpp.maxbytes="))
         .contains("-Dorg.bytedeco.javacpp.maxphysicalbytes=0");
