@@ -1,7 +1,6 @@
 package io.trainyard.cli;
 
 import io.trainyard.cli.compose.ComposeCluster;
-import io.trainyard.cli.text.Style;
 import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerList;
@@ -62,7 +61,7 @@ public final class StatusCommand implements Callable<Integer> {
               ClusterStatusJson.of(status, runs).withHealth(health).withComputers(computers)));
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
-      computers.ifPresent(this::print);
+      computers.ifPresent(view -> view.lines().forEach(console::print));
       report.get().problems().forEach(console::print);
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
@@ -79,13 +78,6 @@ public final class StatusCommand implements Callable<Integer> {
     new LocalClusterStatusPrinter(console, service -> report.state(status, service))
         .print(status, well ? "running" : "running with problems");
     report.activities().forEach(console::print);
-  }
-
-  /** Prints the computers if there are several. */
-  private void print(ComputersView view) {
-    if (view.computers().size() > 1) {
-      view.table().lines(Style.PLAIN).forEach(console::print);
-    }
   }
 
   /** The master, or the way to it from a computer that has joined the cluster of another one. */

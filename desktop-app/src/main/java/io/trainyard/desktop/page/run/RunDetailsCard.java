@@ -107,6 +107,7 @@ final class RunDetailsCard {
     HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
     WorkerFacts workers = new WorkerFacts(texts, run);
     workers.workers().ifPresent(text -> fact(facts, "workers", text));
+    workers.threads().ifPresent(text -> fact(facts, "threads", text));
     workers.speeds().forEach((worker, speed) -> facts.add(new Fact(worker, speed)));
     workers.exchange().ifPresent(text -> fact(facts, "exchange", text));
     run.steering().forEach(steering -> facts.add(steered(steering)));

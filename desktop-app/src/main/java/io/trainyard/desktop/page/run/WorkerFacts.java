@@ -39,6 +39,14 @@ record WorkerFacts(Translations texts, RunView run) {
         : Optional.ofNullable(result.workers()).map(this::changes);
   }
 
+  /** How many threads its own worker may use now. */
+  Optional<String> threads() {
+    return Optional.ofNullable(run.progress())
+        .filter(progress -> !run.state().isTerminal())
+        .map(RunProgress::threads)
+        .map(String::valueOf);
+  }
+
   /** What each worker contributes now, by its name. */
   Map<String, String> speeds() {
     Map<String, String> speeds = new LinkedHashMap<>();

@@ -5,6 +5,7 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.StatusTone;
@@ -221,9 +222,22 @@ record ServicesViewModel(
         .speed()
         .ifPresent(items -> facts.add(texts.get("overview.perSecond", Math.round(items))));
     memory(worker.workerId()).ifPresent(bytes -> facts.add(texts.formats().bytes(bytes)));
+    threads(worker).ifPresent(facts::add);
     facts.addAll(computer(worker));
     return new ServiceSummary(
         worker.workerId(), worker.address(), tone, texts.get(activity.key()), facts);
+  }
+
+  /** Those of its run, or else the limit that it shares with the other workers of its computer. */
+  private Optional<String> threads(WorkerView worker) {
+    return Optional.ofNullable(worker.run())
+        .map(RunProgress::threads)
+        .map(count -> texts.get("services.threads", count))
+        .or(
+            () ->
+                Optional.ofNullable(worker.computer())
+                    .map(Computer::threads)
+                    .map(count -> texts.get("services.threadLimit", count)));
   }
 
   /** Where the worker runs, if the cluster has several computers. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.WorkerCountChange;
@@ -11,6 +12,7 @@ import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WorkerFactsTest {
@@ -31,6 +33,20 @@ class WorkerFactsTest {
             });
 
     assertThat(new WorkerFacts(texts, run).workers()).hasValue("1, " + WHY);
+  }
+
+  @Test
+  void namesTheThreadsOnlyIfTheWorkerSendsThem() {
+    RunProgress released =
+        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 2, 3, 4, null, null);
+
+    assertThat(threads(released.withThreads(8))).hasValue("8");
+    assertThat(threads(released)).isEmpty();
+  }
+
+  private Optional<String> threads(RunProgress progress) {
+    RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
+    return new WorkerFacts(texts, run).threads();
   }
 
   @Test

@@ -114,6 +114,14 @@ class ServicesViewModelTest {
             List.of("1 of 1 slot free", "on laptop: 1 core, 8.0 GB"));
   }
 
+  @Test
+  void namesTheThreadsThatAWorkerMayUse() {
+    WorkerView worker = on(new Computer("lab1", 8, 16_000_000_000L, 0.4, 6), "worker-1");
+
+    assertThat(factsOf(List.of(worker)))
+        .containsExactly(List.of("1 of 1 slot free", "up to 6 threads"));
+  }
+
   private static WorkerView on(Computer computer, String worker) {
     return new WorkerView(
         "UP", worker, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, computer);

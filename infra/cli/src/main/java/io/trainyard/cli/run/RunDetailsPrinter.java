@@ -29,6 +29,7 @@ import io.trainyard.contract.search.Trial;
 import io.trainyard.contract.telemetry.LogLine;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the details of a run. */
@@ -59,6 +60,7 @@ final class RunDetailsPrinter {
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {
       progress(progress);
+      optional("threads", Objects.toString(progress.threads(), null));
     }
     RunResult result = run.result();
     if (result != null) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
+ * @param threads how many its worker may use just now; null from workers of earlier versions
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunProgress(
@@ -30,7 +31,40 @@ public record RunProgress(
     @Nullable RunWorkers workers,
     @Nullable CodedReason workerLimit,
     @Nullable EncodingProgress encoding,
-    @Nullable Double validationError) {
+    @Nullable Double validationError,
+    @Nullable Integer threads) {
+
+  /** The progress of a run whose worker does not name its threads. */
+  public RunProgress(
+      String runId,
+      int attempt,
+      Phase phase,
+      int epoch,
+      int epochs,
+      long iteration,
+      long totalIterations,
+      @Nullable Double loss,
+      @Nullable Double imagesPerSecond,
+      @Nullable RunWorkers workers,
+      @Nullable CodedReason workerLimit,
+      @Nullable EncodingProgress encoding,
+      @Nullable Double validationError) {
+    this(
+        runId,
+        attempt,
+        phase,
+        epoch,
+        epochs,
+        iteration,
+        totalIterations,
+        loss,
+        imagesPerSecond,
+        workers,
+        workerLimit,
+        encoding,
+        validationError,
+        null);
+  }
 
   /** The progress of a run that is not encoding its dataset. */
   public RunProgress(
@@ -126,7 +160,26 @@ public record RunProgress(
         workers,
         workerLimit,
         encoded,
-        validationError);
+        validationError,
+        threads);
+  }
+
+  public RunProgress withThreads(int count) {
+    return new RunProgress(
+        runId,
+        attempt,
+        phase,
+        epoch,
+        epochs,
+        iteration,
+        totalIterations,
+        loss,
+        imagesPerSecond,
+        workers,
+        workerLimit,
+        encoding,
+        validationError,
+        count);
   }
 
   /** The phases of an attempt. */

@@ -3,6 +3,7 @@ package io.trainyard.node.worker;
 import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.worker.WorkerDependencies.HeartbeatSender;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,12 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
   @Override
   public CompletableFuture<?> send(Heartbeat.OfWorker heartbeat) {
     Computer computer =
-        new Computer(name, Runtime.getRuntime().availableProcessors(), memory, roundTripMillis);
+        new Computer(
+            name,
+            Runtime.getRuntime().availableProcessors(),
+            memory,
+            roundTripMillis,
+            ComputeThreads.shared().limit());
     long start = System.nanoTime();
     return sender
         .send(heartbeat.on(computer))

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.DataKinds;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
@@ -179,11 +180,13 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             control.retryUntilStop(() -> resources.telemetry().metricsPosition(runId)),
             control.retryUntilStop(() -> resources.telemetry().logsPosition(runId))));
     control.awaitBegin();
+    int threads = ComputeThreads.shared().limit();
     reporter.info(
         "attempt "
             + attemptSpec.attempt()
             + " runs on "
             + resources.workerId()
+            + (threads == 1 ? " with one thread" : " with up to " + threads + " threads")
             + (iteration == 0 ? "" : ", from iteration " + iteration));
   }
 

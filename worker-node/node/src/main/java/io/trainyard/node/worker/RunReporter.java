@@ -5,6 +5,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
@@ -65,7 +66,7 @@ final class RunReporter {
   }
 
   RunProgress progress() {
-    return progress;
+    return progress.withThreads(ComputeThreads.shared().allowed());
   }
 
   /** Validation score after the last epoch; null before the first validation. */

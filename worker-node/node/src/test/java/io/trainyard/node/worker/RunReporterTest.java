@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.run.RunScenario;
 import java.time.Clock;
@@ -35,6 +36,18 @@ class RunReporterTest {
     report(1, 0.987_654);
 
     assertThat(metrics).extracting(Metric.Iteration::accuracy).containsExactly(0.9877);
+  }
+
+  @Test
+  void theProgressHasTheThreadsOfTheWorker() {
+    try (ComputeThreads five = new ComputeThreads(5)) {
+      ComputeThreads before = five.install();
+      try {
+        assertThat(reporter.progress().threads()).isEqualTo(5);
+      } finally {
+        before.install();
+      }
+    }
   }
 
   @Test
