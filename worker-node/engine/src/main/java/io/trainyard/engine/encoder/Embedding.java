@@ -23,10 +23,10 @@ public interface Embedding {
   /** Roughly how many billion operations one item takes. */
   double gigaflopsPerItem();
 
-  /** Roughly how long some workers need for some items. */
-  default double seconds(long items, int workers) {
-    double gigaflopsOfAWorker = 50;
-    return items * gigaflopsPerItem() / (gigaflopsOfAWorker * Math.max(1, workers));
+  /** Roughly how long some threads need for some items. */
+  default double seconds(long items, int threads) {
+    double gigaflopsOfAThread = 50;
+    return items * gigaflopsPerItem() / (gigaflopsOfAThread * Math.max(1, threads));
   }
 
   /** Loads the encoder. Blocking. */

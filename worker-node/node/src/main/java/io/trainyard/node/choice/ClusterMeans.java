@@ -8,8 +8,7 @@ public interface ClusterMeans {
   /** How many workers are up. */
   int workers();
 
-  /** How many of them could start a run. */
-  int freeWorkers();
+  ClusterThreads threads();
 
   /** Whether the cluster has the weights. */
   boolean isStored(Encoder encoder);

@@ -110,7 +110,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   private Filled encodingTime(Encoder encoder) {
     long items = data.view().items();
     Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
-    double seconds = embedding.seconds(items, cluster.freeWorkers());
+    double seconds = embedding.seconds(items, cluster.threads().free());
     return seconds <= 100
         ? ChoiceSentence.ENCODING_SECONDS.with(items, 5 * (int) Math.ceil(seconds / 5))
         : ChoiceSentence.ENCODING_MINUTES.with(items, (int) Math.round(seconds / 60));

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** Estimates how long runs take, from the operations that their networks need. */
 record TrainingTime(TrainingData data, ClusterMeans cluster) {
-  /** What a worker computes on one core, in each second. */
+  /** What one thread computes in each second. */
   private static final double OPERATIONS = 50e9;
 
   /** A multiplication and an addition, once forwards and twice backwards. */
@@ -21,6 +21,9 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
 
   /** The optimizer waits for memory, which takes as long as so many operations for each weight. */
   private static final int OPERATIONS_PER_UPDATE = 100;
+
+  /** An assumption: the part of a step that the threads cannot share. */
+  private static final double SERIAL_SHARE = 0.15;
 
   /** Loading the data, and testing, assessing and storing the model. */
   private static final int OTHER_SECONDS = 10;
@@ -39,13 +42,19 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
   }
 
   private long seconds(ModelType model, Hyperparameters settings) {
-    int workers = Math.max(1, cluster.workers());
+    ClusterThreads threads = cluster.threads();
     double encoding =
         data.embedding(model, settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0)
             * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
-    double shared = encoding / workers + learning / Math.min(workers, settings.folds());
+    double shared = encoding / threads.all() + learning / speedUp(threads, settings.folds());
     return OTHER_SECONDS + Math.round(shared / OPERATIONS);
+  }
+
+  /** Folds learn side by side on any computer; one network uses the threads of one computer. */
+  private static double speedUp(ClusterThreads threads, int folds) {
+    double ofOneNetwork = 1 / (SERIAL_SHARE + (1 - SERIAL_SHARE) / threads.ofOneComputer());
+    return Math.max(ofOneNetwork, Math.min(threads.all(), folds));
   }
 
   /** With folds, all networks but one learn each item. */

@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.node.choice.ClusterMeans;
+import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.service.Encoders;
 import java.util.Optional;
 
@@ -14,8 +15,12 @@ public record CurrentMeans(WorkerRegistry registry, Encoders encoders) implement
   }
 
   @Override
-  public int freeWorkers() {
-    return registry.countFree();
+  public ClusterThreads threads() {
+    return ClusterThreads.of(
+        registry.all().stream()
+            .filter(registry::isUp)
+            .map(WorkerRegistry.ReceivedHeartbeat::heartbeat)
+            .toList());
   }
 
   @Override

@@ -103,14 +103,6 @@ public final class WorkerRegistry {
     return (int) newest.values().stream().filter(this::isUp).count();
   }
 
-  /** The number of those with a free slot. */
-  public int countFree() {
-    return (int)
-        newest.values().stream()
-            .filter(last -> isUp(last) && last.heartbeat().freeSlots() > 0)
-            .count();
-  }
-
   /** The number of partitions of the tasks topic. An administrator may have added some. */
   public int taskPartitions() {
     int read =

@@ -10,7 +10,7 @@ public final class FakeMeans implements ClusterMeans {
   public final Set<Encoder> stored = EnumSet.noneOf(Encoder.class);
   public boolean offline;
   int workers = 2;
-  int freeWorkers = 2;
+  ClusterThreads threads = new ClusterThreads(2, 2, 2);
 
   public RunSettings settings() {
     return new RunSettings(this);
@@ -22,8 +22,8 @@ public final class FakeMeans implements ClusterMeans {
   }
 
   @Override
-  public int freeWorkers() {
-    return freeWorkers;
+  public ClusterThreads threads() {
+    return threads;
   }
 
   @Override

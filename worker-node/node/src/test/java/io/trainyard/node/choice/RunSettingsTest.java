@@ -191,11 +191,22 @@ class RunSettingsTest {
     TrainingData photos = ExampleData.pictures(2000, 224, 3);
     assertThat(reason(chosen(photos))).contains("2,000 items takes about 4 minutes");
 
-    cluster.freeWorkers = 0;
+    cluster.threads = new ClusterThreads(2, 1, 2);
     assertThat(reason(chosen(photos))).contains("dinov2-small").contains("about 8 minutes");
 
     cluster.workers = 1;
     assertThat(kind(chosen(photos))).isEqualTo("resnet18");
+  }
+
+  @Test
+  void threadsChangeTheTimeButNotTheSettings() {
+    TrainingData photos = ExampleData.pictures(5000, 224, 3);
+    RunSpec onTwo = chosen(photos);
+
+    cluster.threads = new ClusterThreads(16, 16, 16);
+
+    assertThat(chosen(photos).hyperparameters()).isEqualTo(onTwo.hyperparameters());
+    assertThat(reason(chosen(photos))).isNotEqualTo(reason(onTwo));
   }
 
   @Test

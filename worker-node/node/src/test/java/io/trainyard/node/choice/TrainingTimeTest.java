@@ -24,6 +24,18 @@ class TrainingTimeTest {
   }
 
   @Test
+  void threadsShortenTheTimeAndFurtherWorkersOnThemDoNot() {
+    TrainingData photos = ExampleData.pictures(2000, 224, 3);
+    FakeMeans cluster = new FakeMeans();
+    cluster.workers = 4;
+    assertThat(cluster.settings().defaults(photos).expected()).isEqualTo(of(photos));
+
+    cluster.threads = new ClusterThreads(16, 16, 16);
+    ExpectedTimes many = Objects.requireNonNull(cluster.settings().defaults(photos).expected());
+    assertThat(many.recommendedSeconds()).isLessThan(of(photos).recommendedSeconds() / 4);
+  }
+
+  @Test
   void aModelTypeThatCannotLearnTheDatasetHasNoTime() {
     assertThat(of(ExampleData.table(500)).fromScratchSeconds()).containsOnlyKeys(ModelType.MLP);
   }

@@ -1,0 +1,47 @@
+package io.trainyard.node.choice;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.telemetry.Heartbeat;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The threads that a run can get, each figure at least 1. Only for expected times: a model must not
+ * depend on them.
+ *
+ * @param all of all computers
+ * @param free of those, what a run would get if it started now
+ * @param ofOneComputer of an average computer, because any worker may take a run
+ */
+public record ClusterThreads(int all, int free, int ofOneComputer) {
+
+  /** From the heartbeats of the workers that are up. */
+  public static ClusterThreads of(List<Heartbeat.OfWorker> workers) {
+    Collection<List<Heartbeat.OfWorker>> groups =
+        workers.stream().collect(groupingBy(ClusterThreads::sharers)).values();
+    int all = groups.stream().mapToInt(ClusterThreads::limit).sum();
+    int free = groups.stream().mapToInt(ClusterThreads::freeShare).sum();
+    int average = groups.isEmpty() ? 1 : all / groups.size();
+    return new ClusterThreads(Math.max(1, all), Math.max(1, free), average);
+  }
+
+  /** A worker that names no threads counts as one thread of its own. */
+  private static String sharers(Heartbeat.OfWorker worker) {
+    return Optional.ofNullable(worker.computer())
+        .filter(computer -> computer.threads() != null)
+        .map(computer -> "computer " + computer.name())
+        .orElse("worker " + worker.owner().workerId());
+  }
+
+  private static int limit(List<Heartbeat.OfWorker> sharers) {
+    return Optional.ofNullable(sharers.get(0).computer()).map(Computer::threads).orElse(1);
+  }
+
+  private static int freeShare(List<Heartbeat.OfWorker> sharers) {
+    int busy = (int) sharers.stream().filter(worker -> worker.freeSlots() == 0).count();
+    return busy == sharers.size() ? 0 : Math.max(1, limit(sharers) / (busy + 1));
+  }
+}

@@ -1,0 +1,56 @@
+package io.trainyard.node.choice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.telemetry.Heartbeat;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClusterThreadsTest {
+  private static final Computer LAB = new Computer("lab", 16, 1, null, 12);
+  private static final Computer RELEASED = new Computer("old", 8, 1, null);
+
+  @Test
+  void theWorkersOfAComputerShareItsThreads() {
+    assertThat(of(worker("a", LAB, 1), worker("b", LAB, 1)))
+        .isEqualTo(new ClusterThreads(12, 12, 12));
+    assertThat(of(worker("a", LAB, 0), worker("b", LAB, 1)).free()).isEqualTo(6);
+    assertThat(of(worker("a", LAB, 0), worker("b", LAB, 0)).free()).isEqualTo(1);
+  }
+
+  @Test
+  void aReleasedWorkerHasOneThread() {
+    assertThat(of(worker("a", LAB, 1), worker("b", RELEASED, 1), worker("c", RELEASED, 0)))
+        .isEqualTo(new ClusterThreads(14, 13, 4));
+  }
+
+  @Test
+  void aClusterWithoutWorkersCountsAsOneThread() {
+    assertThat(of()).isEqualTo(new ClusterThreads(1, 1, 1));
+  }
+
+  private static ClusterThreads of(Heartbeat.OfWorker... workers) {
+    return ClusterThreads.of(List.of(workers));
+  }
+
+  private static Heartbeat.OfWorker worker(String id, Computer computer, int freeSlots) {
+    return new Heartbeat.OfWorker(
+        new Owner(id, 1),
+        0,
+        "a",
+        "cpu",
+        1,
+        freeSlots,
+        List.of(),
+        List.of(),
+        List.of(),
+        false,
+        null,
+        Instant.EPOCH,
+        computer,
+        null);
+  }
+}
