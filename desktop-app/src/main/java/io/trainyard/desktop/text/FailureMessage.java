@@ -44,7 +44,7 @@ public record FailureMessage(String happened, String means, String details) {
   }
 
   private static String withDetail(Translations texts, Problem problem) {
-    String general = texts.get("failure.code." + problem.code());
+    String general = texts.sentences().get("error." + problem.code());
     return texts.get("failure.happened", general, problem.detail());
   }
 

@@ -103,6 +103,6 @@ class RunTextsTest {
 
     assertThat(RunTexts.progress(run)).isEqualTo(0.5);
     assertThat(ReasonTexts.of(new Translations(Language.ENGLISH), run))
-        .endsWith("44 of 88 MB. The hub is busy; next try in 40 s");
+        .endsWith("(44 of 88 MB; the hub is busy; next try in 40 s)");
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.client;
 
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -37,8 +38,10 @@ public final class DatasetFiles {
   public static NewDataset of(String name, Path given, @Nullable Path test) {
     for (Path file : test == null ? List.of(given) : List.of(given, test)) {
       if (!Files.isReadable(file)) {
-        throw refused("There is no file or folder \"" + file + "\" that can be read.")
-            .withReason(ReasonCode.FILE_UNREADABLE, file.toString());
+        throw TrainyardException.of(
+            ErrorCode.INVALID_REQUEST,
+            CodedReason.of(ReasonCode.FILE_UNREADABLE, file.toString()), /* orFolder */
+            1);
       }
     }
     return new NewDataset(name, content(given, Optional.ofNullable(test)), UploadOptions.NONE);
@@ -58,10 +61,8 @@ public final class DatasetFiles {
           IdxFilePairing.content(idx)
               .orElseThrow(
                   () ->
-                      refused(
-                              "IDX files come in pairs: select images and labels together, such as"
-                                  + " train-images-idx3-ubyte.gz and train-labels-idx1-ubyte.gz.")
-                          .withReason(ReasonCode.IDX_FILE_MISSING));
+                      TrainyardException.of(
+                          ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.IDX_FILE_MISSING)));
       Path first = idx.get(0).toAbsolutePath().normalize();
       Path folder = Objects.requireNonNullElse(first.getParent(), first);
       found.add(new NewDataset(nameOf(folder), content, UploadOptions.NONE));

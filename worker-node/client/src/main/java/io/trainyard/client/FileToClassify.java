@@ -1,6 +1,7 @@
 package io.trainyard.client;
 
 import io.trainyard.client.http.Multipart;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -33,8 +34,10 @@ public record FileToClassify(Path path, Kind kind) {
     List<FileToClassify> files = new ArrayList<>();
     for (Path path : given) {
       if (!Files.isReadable(path)) {
-        throw refused("\"" + path + "\" does not exist or cannot be read.")
-            .withReason(ReasonCode.FILE_UNREADABLE, path.toString());
+        throw TrainyardException.of(
+            ErrorCode.INVALID_REQUEST,
+            CodedReason.of(ReasonCode.FILE_UNREADABLE, path.toString()), /* orFolder */
+            0);
       }
       if (isFolderOfParts(path)) {
         files.add(new FileToClassify(path, Kind.TABLE));

@@ -1,6 +1,7 @@
 package io.trainyard.client;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -33,10 +34,9 @@ public record PictureFile(byte[] bytes, Invert invert, Fit fit) {
 
   public PictureFile {
     if (typeOf(bytes).isEmpty()) {
-      throw new TrainyardException(
-              ErrorCode.INVALID_ITEM,
-              "The file is not a PNG, JPEG, HEIC, AVIF, WebP, GIF, BMP or TIFF picture.")
-          .withReason(ReasonCode.INVALID_PICTURE, ImportNote.FAULT_NO_PICTURE.sentence());
+      throw TrainyardException.of(
+          ErrorCode.INVALID_ITEM,
+          CodedReason.of(ReasonCode.INVALID_PICTURE, ImportNote.FAULT_NO_PICTURE.sentence()));
     }
   }
 

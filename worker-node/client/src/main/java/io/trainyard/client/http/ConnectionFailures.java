@@ -1,6 +1,8 @@
 package io.trainyard.client.http;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.EOFException;
@@ -20,11 +22,9 @@ final class ConnectionFailures {
   static TrainyardException unreachable(Call call, List<URI> nodes, @Nullable IOException failure) {
     String where = nodes.stream().map(URI::toString).collect(Collectors.joining(" or "));
     if (failure == null || failure instanceof ConnectException) {
+      CodedReason reason = CodedReason.of(ReasonCode.NO_MASTER, where);
       return new TrainyardException(
-              ErrorCode.MASTER_UNAVAILABLE,
-              "No master answers at " + where + "; start one with `trainyard up`.",
-              failure)
-          .withReason(ReasonCode.NO_MASTER, where);
+          Problem.of(ErrorCode.MASTER_UNAVAILABLE, reason.sentence()).withReason(reason), failure);
     }
     return new TrainyardException(
         ErrorCode.MASTER_UNAVAILABLE,

@@ -2,6 +2,7 @@ package io.trainyard.contract.error;
 
 import io.trainyard.contract.internal.text.Sentences;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A reason that clients can word in the language of their users.
@@ -22,8 +23,11 @@ public record CodedReason(String code, List<Object> values) {
   /**
    * The text of a code of this version in English. The sentence that comes with a reason can be
    * more specific, so clients should show that one.
+   *
+   * @param details what only the English of REST names; they are numbered after the values
    */
-  public String sentence() {
-    return Sentences.PLAIN.get("reason." + code, values.toArray());
+  public String sentence(Object... details) {
+    return Sentences.PLAIN.get(
+        "reason." + code, Stream.concat(values.stream(), Stream.of(details)).toArray());
   }
 }

@@ -24,6 +24,19 @@ public class TrainyardException extends RuntimeException {
     this.problem = problem;
   }
 
+  /** Creates an exception whose detail is the {@link CodedReason#sentence} of its reason. */
+  public static TrainyardException of(ErrorCode code, CodedReason reason, Object... details) {
+    return new TrainyardException(
+        Problem.of(code, reason.sentence(details)).withReason(reason), null);
+  }
+
+  /** Like {@link #of}, for an invalid field of a request. */
+  public static TrainyardException ofField(
+      ErrorCode code, String field, CodedReason reason, Object... details) {
+    return new TrainyardException(
+        Problem.of(code, reason.sentence(details), field, null).withReason(reason), null);
+  }
+
   /** Creates an exception for an invalid field of a request. */
   public static TrainyardException ofField(ErrorCode code, String field, String detail) {
     return new TrainyardException(Problem.of(code, detail, field, null), null);

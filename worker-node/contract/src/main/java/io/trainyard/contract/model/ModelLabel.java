@@ -1,6 +1,7 @@
 package io.trainyard.contract.model;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -19,13 +20,10 @@ public final class ModelLabel {
   public static String check(String label) {
     if (!WORD.matcher(label).matches() || label.equals(NEWEST)) {
       throw TrainyardException.ofField(
-              ErrorCode.INVALID_REQUEST,
-              "label",
-              "\""
-                  + Words.printable(label)
-                  + "\" is not a valid label: a label starts with a letter from a to z, has at most"
-                  + " 63 characters (a-z, 0-9, \".\", \"_\" and \"-\") and is not \"last\".")
-          .withReason(ReasonCode.INVALID_LABEL);
+          ErrorCode.INVALID_REQUEST,
+          "label",
+          CodedReason.of(ReasonCode.INVALID_LABEL),
+          Words.printable(label));
     }
     return label;
   }

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,12 @@ import java.util.stream.Stream;
 public record ModelChoice(String reason, List<CodedReason> codedReasons) {
   public ModelChoice {
     codedReasons = List.copyOf(codedReasons);
+  }
+
+  /** With the sentences that the catalogue has for these reasons. */
+  public static ModelChoice of(List<CodedReason> reasons) {
+    return new ModelChoice(
+        reasons.stream().map(CodedReason::sentence).collect(Collectors.joining(" ")), reasons);
   }
 
   /** The encoder that would have given a better model, if the master had no way to its weights. */

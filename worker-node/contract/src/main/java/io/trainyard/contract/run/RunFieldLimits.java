@@ -3,6 +3,7 @@ package io.trainyard.contract.run;
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.List;
@@ -22,9 +23,8 @@ public final class RunFieldLimits {
     if (given.isBlank()
         || given.length() > longest
         || !given.codePoints().allMatch(Words::isPrintable)) {
-      throw refused(
-              field, field + " must be 1 to " + longest + " printable characters on one line.")
-          .withReason(ReasonCode.INVALID_NAME, longest);
+      throw TrainyardException.ofField(
+          INVALID_REQUEST, field, CodedReason.of(ReasonCode.INVALID_NAME, longest), field);
     }
     return given.strip();
   }

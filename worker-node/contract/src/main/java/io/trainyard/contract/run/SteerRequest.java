@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -35,10 +36,9 @@ public record SteerRequest(@Nullable Double learningRate, @Nullable Integer epoc
   public void requireEpochs(int begun) {
     if (epochs != null && epochs < begun) {
       throw TrainyardException.ofField(
-              ErrorCode.INVALID_HYPERPARAMETER,
-              "epochs",
-              "The run is in epoch " + begun + ", so epochs must be at least " + begun + ".")
-          .withReason(ReasonCode.EPOCHS_BEGUN, begun);
+          ErrorCode.INVALID_HYPERPARAMETER,
+          "epochs",
+          CodedReason.of(ReasonCode.EPOCHS_BEGUN, begun));
     }
   }
 

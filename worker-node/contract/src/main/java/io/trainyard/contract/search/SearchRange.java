@@ -1,5 +1,6 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -124,22 +125,16 @@ public sealed interface SearchRange {
       HyperparameterDefinition<?> hyperparameter, String from, String to) {
     boolean whole = hyperparameter.type() instanceof HyperparameterType.WholeNumber;
     if (!whole && !(hyperparameter.type() instanceof HyperparameterType.DecimalNumber)) {
-      throw invalid(hyperparameter, "has no ranges. Give options instead, separated by commas.")
-          .withReason(ReasonCode.SETTING_WITHOUT_RANGE, hyperparameter.key());
+      throw invalid(
+          hyperparameter, CodedReason.of(ReasonCode.SETTING_WITHOUT_RANGE, hyperparameter.key()));
     }
     Number min = (Number) hyperparameter.fromText(from);
     Number max = (Number) hyperparameter.fromText(to);
     if (min.doubleValue() >= max.doubleValue()) {
-      String lower = from.strip();
-      String higher = to.strip();
       throw invalid(
-              hyperparameter,
-              "must have a range from a lower to a higher number, not from "
-                  + lower
-                  + " to "
-                  + higher
-                  + ".")
-          .withReason(ReasonCode.SETTING_RANGE_REVERSED, hyperparameter.key(), lower, higher);
+          hyperparameter,
+          CodedReason.of(
+              ReasonCode.SETTING_RANGE_REVERSED, hyperparameter.key(), from.strip(), to.strip()));
     }
     return whole
         ? new WholeRange(min.longValue(), max.longValue())
@@ -155,19 +150,16 @@ public sealed interface SearchRange {
             .toList();
     if (values.size() < 2) {
       throw invalid(
-              hyperparameter,
-              "needs at least two options to vary"
-                  + (lists
-                      ? ", separated by a slash, such as 64,32/128."
-                      : ", such as a,b or a..b."))
-          .withReason(ReasonCode.SETTING_NEEDS_VALUES, hyperparameter.key());
+          hyperparameter,
+          CodedReason.of(ReasonCode.SETTING_NEEDS_VALUES, hyperparameter.key()),
+          lists ? 1 : 0);
     }
     return new Options(values);
   }
 
   private static TrainyardException invalid(
-      HyperparameterDefinition<?> hyperparameter, String what) {
+      HyperparameterDefinition<?> hyperparameter, CodedReason reason, Object... details) {
     return TrainyardException.ofField(
-        ErrorCode.INVALID_HYPERPARAMETER, hyperparameter.key(), hyperparameter.key() + " " + what);
+        ErrorCode.INVALID_HYPERPARAMETER, hyperparameter.key(), reason, details);
   }
 }

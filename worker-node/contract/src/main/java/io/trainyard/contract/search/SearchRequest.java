@@ -2,6 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -132,11 +133,7 @@ public record SearchRequest(
   private static void checkMethod(SearchMethod method, SearchSpace space) {
     String epochs = HyperparameterCatalog.EPOCHS.key();
     if (method == SearchMethod.ASHA && space.ranges().containsKey(epochs)) {
-      throw invalid(
-              epochs,
-              "With the method ASHA, all trials have the same number of epochs. Set it for all of"
-                  + " them, or use the method RANDOM.")
-          .withReason(ReasonCode.ASHA_SETS_EPOCHS);
+      throw invalid(epochs, ReasonCode.ASHA_SETS_EPOCHS);
     }
     space
         .ranges()
@@ -154,30 +151,15 @@ public record SearchRequest(
     if (runs == null) {
       double usual = grid ? combinations : Math.min(DEFAULT_RUNS, combinations);
       if (usual > MOST_RUNS) {
-        throw invalid(
-                "space",
-                "The grid has more than "
-                    + MOST_RUNS
-                    + " combinations. Use the method RANDOM or ASHA.")
-            .withReason(ReasonCode.GRID_TOO_LARGE, MOST_RUNS);
+        throw invalid("space", ReasonCode.GRID_TOO_LARGE, MOST_RUNS);
       }
       return (int) usual;
     }
     checkRange("runs", runs, MOST_RUNS);
     if (runs > combinations || (grid && runs < combinations)) {
-      throw invalid(
-              "runs",
-              "The space has "
-                  + (long) combinations
-                  + " combinations, not "
-                  + runs
-                  + (grid && runs < combinations
-                      ? ". Use the method RANDOM to try some of them."
-                      : "."))
-          .withReason(
-              runs > combinations ? ReasonCode.SEARCH_TOO_SMALL : ReasonCode.GRID_INCOMPLETE,
-              (long) combinations,
-              runs);
+      ReasonCode why =
+          runs > combinations ? ReasonCode.SEARCH_TOO_SMALL : ReasonCode.GRID_INCOMPLETE;
+      throw invalid("runs", why, (long) combinations, runs);
     }
     return runs;
   }
@@ -187,6 +169,11 @@ public record SearchRequest(
       throw invalid(
           field, field + " must be a whole number from 1 to " + most + ", not " + value + ".");
     }
+  }
+
+  private static TrainyardException invalid(String field, ReasonCode code, Object... values) {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_REQUEST, field, CodedReason.of(code, values));
   }
 
   private static TrainyardException invalid(String field, String detail) {

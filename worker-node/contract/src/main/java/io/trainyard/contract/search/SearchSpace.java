@@ -1,6 +1,7 @@
 package io.trainyard.contract.search;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -39,12 +40,8 @@ public record SearchSpace(Map<String, SearchRange> ranges) {
           }
         });
     if (ranges.isEmpty()) {
-      throw invalid(
-              ErrorCode.INVALID_REQUEST,
-              "space",
-              "A search needs at least one hyperparameter to vary, such as learningRate with"
-                  + " 0.0001..0.01.")
-          .withReason(ReasonCode.SEARCH_WITHOUT_SETTINGS);
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "space", CodedReason.of(ReasonCode.SEARCH_WITHOUT_SETTINGS));
     }
     return new SearchSpace(ranges);
   }

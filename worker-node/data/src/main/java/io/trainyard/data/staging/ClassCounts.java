@@ -45,11 +45,7 @@ public final class ClassCounts {
       throw DatasetErrors.invalidFile("The dataset has no training items.");
     }
     if (seen == 1) {
-      throw DatasetErrors.invalidFile(
-              "All training items have the same class, "
-                  + trained().get(0)
-                  + ", so there is nothing to learn.")
-          .withReason(ReasonCode.ONE_CLASS, trained().get(0));
+      throw DatasetErrors.invalidFile(ReasonCode.ONE_CLASS, trained().get(0));
     }
   }
 

@@ -55,12 +55,7 @@ public final class ClassNumbering {
       return known;
     }
     if (numbers.size() == MAX_CLASSES) {
-      throw DatasetErrors.invalidOption(
-              "label",
-              "There are more than "
-                  + MAX_CLASSES
-                  + " classes. Is this the right column for the classes?")
-          .withReason(ReasonCode.TOO_MANY_CLASSES, MAX_CLASSES);
+      throw DatasetErrors.invalidOption("label", ReasonCode.TOO_MANY_CLASSES, MAX_CLASSES);
     }
     numbers.put(name, numbers.size());
     return numbers.size() - 1;

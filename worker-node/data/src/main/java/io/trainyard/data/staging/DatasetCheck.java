@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,14 +69,12 @@ public final class DatasetCheck {
         staging.holdOut().share() > 0
             || staging.balance().counts().stream().anyMatch(count -> count.test() > 0);
     if (!withTest && staging.items() < MIN_ITEMS_WITHOUT_TEST) {
-      String remedy =
-          "There are too few items to hold out a test set: add a test set or provide at least "
-              + MIN_ITEMS_WITHOUT_TEST
-              + " items.";
+      TrainyardException tooFew =
+          DatasetErrors.invalidFile(ReasonCode.TOO_FEW_ITEMS, MIN_ITEMS_WITHOUT_TEST);
       throw faults.count() == 0
-          ? DatasetErrors.invalidFile(remedy)
-              .withReason(ReasonCode.TOO_FEW_ITEMS, MIN_ITEMS_WITHOUT_TEST)
-          : DatasetErrors.faultyItems(faults.count(), staging.items(), faults.first(), remedy);
+          ? tooFew
+          : DatasetErrors.faultyItems(
+              faults.count(), staging.items(), faults.first(), tooFew.problem().detail());
     }
   }
 }

@@ -26,7 +26,7 @@ public final class DatasetErrors {
 
   /** The file is invalid; the catalogue has the sentence for the code. */
   public static TrainyardException invalidFile(ReasonCode code, Object... values) {
-    return invalidFile(CodedReason.of(code, values).sentence()).withReason(code, values);
+    return TrainyardException.of(ErrorCode.INVALID_DATASET, CodedReason.of(code, values));
   }
 
   public static TrainyardException damagedFile(String name, Throwable cause) {
@@ -36,7 +36,8 @@ public final class DatasetErrors {
 
   /** An upload option does not fit the file; the catalogue has the sentence for the code. */
   public static TrainyardException invalidOption(String field, ReasonCode code, Object... values) {
-    return invalidOption(field, CodedReason.of(code, values).sentence()).withReason(code, values);
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_DATASET, field, CodedReason.of(code, values));
   }
 
   /** An upload option does not fit the file. */

@@ -7,7 +7,10 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
@@ -43,9 +46,6 @@ import java.util.stream.IntStream;
  * whatever the table's size. Blocking; not thread-safe.
  */
 public final class TableDatasetReader {
-  private static final String ONE_COLUMN =
-      " has only one column, but a table needs at least one to learn from and one with the classes."
-          + " Is the delimiter right?";
 
   private final UploadOptions options;
   private final Path folder;
@@ -104,8 +104,7 @@ public final class TableDatasetReader {
   private ParsedDataset read(ProfiledTable table, Optional<DatasetFile> test) throws IOException {
     String file = table.text().name();
     if (table.layout().width() < 2) {
-      throw DatasetErrors.invalidOption("delimiter", file + ONE_COLUMN)
-          .withReason(ReasonCode.ONE_COLUMN, file);
+      throw DatasetErrors.invalidOption("delimiter", ReasonCode.ONE_COLUMN, file);
     }
     TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
     List<TableColumn> columns = arranging.columns();
@@ -206,10 +205,11 @@ public final class TableDatasetReader {
             .mapToObj(i -> columns.get(i).name())
             .toList();
     if (!missing.isEmpty()) {
-      throw DatasetErrors.invalidFile(
-              "%s lacks columns that %s has: %s."
-                  .formatted(other.text().name(), table.text().name(), String.join(", ", missing)))
-          .withReason(ReasonCode.COLUMNS_MISSING, other.text().name(), String.join(", ", missing));
+      throw TrainyardException.of(
+          ErrorCode.INVALID_DATASET,
+          CodedReason.of(
+              ReasonCode.COLUMNS_MISSING, other.text().name(), String.join(", ", missing)),
+          table.text().name());
     }
     return found;
   }

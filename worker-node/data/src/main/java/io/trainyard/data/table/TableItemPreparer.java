@@ -2,6 +2,7 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -45,12 +46,8 @@ final class TableItemPreparer implements ItemPreparer {
   @Override
   public void checkKind(Class<? extends Item> kind) {
     if (kind == Item.Picture.class && !preparation.hasOnlyOneText()) {
-      throw new TrainyardException(
-              ErrorCode.INVALID_ITEM,
-              "This model was trained on a table, not on pictures. Send a row with these columns: "
-                  + columns()
-                  + ".")
-          .withReason(ReasonCode.MODEL_NEEDS_TABLE);
+      throw TrainyardException.of(
+          ErrorCode.INVALID_ITEM, CodedReason.of(ReasonCode.MODEL_NEEDS_TABLE), columns());
     }
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -63,11 +64,7 @@ public record NetworkLayout(
       throw new UnsupportedShapeException(
           model,
           item,
-          ShapeObstacle.of(
-              "a classifier needs 2 to " + MAX_CLASSES + " classes, not " + classes + ".",
-              ReasonCode.MODEL_CLASSES,
-              MAX_CLASSES,
-              classes));
+          ShapeObstacle.of(CodedReason.of(ReasonCode.MODEL_CLASSES, MAX_CLASSES, classes)));
     }
     ModelKind kind = ModelKinds.of(preparation);
     refuse(model, item, kind.obstacle(model));

@@ -3,6 +3,7 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
@@ -33,24 +34,16 @@ public final class DatasetCompatibility {
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {
       throw TrainyardException.ofField(
-              ErrorCode.INVALID_HYPERPARAMETER,
-              "batchSize",
-              "batchSize must be at most the dataset's "
-                  + dataset.trainingItems()
-                  + " training items, not "
-                  + batch
-                  + ".")
-          .withReason(ReasonCode.BATCH_TOO_LARGE, dataset.trainingItems());
+          ErrorCode.INVALID_HYPERPARAMETER,
+          "batchSize",
+          CodedReason.of(ReasonCode.BATCH_TOO_LARGE, dataset.trainingItems()),
+          batch);
     }
     new FoldChoice(data).check(spec);
     checkValidation(spec, dataset);
     checkAugmentation(spec, data);
     if (dataset.numberLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
-      String key = HyperparameterCatalog.CLASS_WEIGHTS.key();
-      throw unsuitable(
-          ReasonCode.SETTING_NEEDS_CLASSES,
-          key,
-          key + " needs classes, and the label of this dataset is a number.");
+      throw unsuitable(ReasonCode.SETTING_NEEDS_CLASSES, HyperparameterCatalog.CLASS_WEIGHTS.key());
     }
   }
 
@@ -58,21 +51,16 @@ public final class DatasetCompatibility {
     if (fits.test(encoder)) {
       return;
     }
-    boolean pictures = encoder.input() == Encoder.Input.PICTURES;
+    ReasonCode code =
+        encoder.input() == Encoder.Input.PICTURES
+            ? ReasonCode.ENCODER_NEEDS_PICTURES
+            : ReasonCode.ENCODER_NEEDS_TEXTS;
     List<String> fitting = Stream.of(Encoder.values()).filter(fits).map(Encoder::key).toList();
     throw TrainyardException.ofField(
-            ErrorCode.INVALID_HYPERPARAMETER,
-            HyperparameterCatalog.ENCODER.key(),
-            "The encoder %s takes %s, and this dataset has none. %s."
-                .formatted(
-                    encoder.key(),
-                    pictures ? "grey or colour pictures" : "texts",
-                    fitting.isEmpty()
-                        ? "Train without an encoder"
-                        : "Use " + Words.all(fitting, "or")))
-        .withReason(
-            pictures ? ReasonCode.ENCODER_NEEDS_PICTURES : ReasonCode.ENCODER_NEEDS_TEXTS,
-            encoder.key());
+        ErrorCode.INVALID_HYPERPARAMETER,
+        HyperparameterCatalog.ENCODER.key(),
+        CodedReason.of(code, encoder.key()),
+        fitting.isEmpty() ? "Train without an encoder" : "Use " + Words.all(fitting, "or"));
   }
 
   private static void checkValidation(RunSpec spec, DatasetView dataset) {
@@ -80,16 +68,10 @@ public final class DatasetCompatibility {
       return;
     }
     if (isChosen(spec, HyperparameterCatalog.PATIENCE)) {
-      throw unsuitable(
-          ReasonCode.SETTING_NEEDS_VALIDATION,
-          "patience",
-          "patience needs a dataset with validation items.");
+      throw unsuitable(ReasonCode.SETTING_NEEDS_VALIDATION, "patience", "needs");
     }
     if (spec.hyperparameters().get(HyperparameterCatalog.KEEP, spec.model()).equals("best")) {
-      throw unsuitable(
-          ReasonCode.SETTING_NEEDS_VALIDATION,
-          "keep",
-          "keep can only be best for a dataset with validation items.");
+      throw unsuitable(ReasonCode.SETTING_NEEDS_VALIDATION, "keep", "can only be best for");
     }
   }
 
@@ -98,27 +80,16 @@ public final class DatasetCompatibility {
     if (pictures && Encoder.of(spec.hyperparameters()).isEmpty()) {
       return;
     }
+    ReasonCode why =
+        pictures ? ReasonCode.SETTING_NOT_WITH_ENCODER : ReasonCode.SETTING_NEEDS_PICTURES;
     HyperparameterCatalog.additional().stream()
         .filter(known -> known.group() == HyperparameterDefinition.Group.AUGMENTATION)
         .filter(known -> isChosen(spec, known))
         .findFirst()
         .ifPresent(
             chosen -> {
-              throw pictures
-                  ? notWithEncoder(chosen.key())
-                  : unsuitable(
-                      ReasonCode.SETTING_NEEDS_PICTURES,
-                      chosen.key(),
-                      chosen.key() + " needs pictures, and this dataset has none.");
+              throw unsuitable(why, chosen.key());
             });
-  }
-
-  private static TrainyardException notWithEncoder(String key) {
-    return unsuitable(
-        ReasonCode.SETTING_NOT_WITH_ENCODER,
-        key,
-        key
-            + " changes the pictures in each epoch, but an encoder sees each picture only once. Leave it out, or train a CNN.");
   }
 
   /** Whether the run has another value than the default. */
@@ -128,9 +99,9 @@ public final class DatasetCompatibility {
         .equals(Optional.of(spec.hyperparameters().get(hyperparameter, spec.model())));
   }
 
-  private static TrainyardException unsuitable(ReasonCode reason, String key, String message) {
-    return TrainyardException.ofField(ErrorCode.INVALID_HYPERPARAMETER, key, message)
-        .withReason(reason, key);
+  private static TrainyardException unsuitable(ReasonCode reason, String key, Object... details) {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_HYPERPARAMETER, key, CodedReason.of(reason, key), details);
   }
 
   private static void checkShape(RunSpec spec, TrainingData data) {

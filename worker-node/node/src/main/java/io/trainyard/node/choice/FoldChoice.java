@@ -1,17 +1,20 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +53,7 @@ record FoldChoice(TrainingData data) {
   /** The same for the defaults of a model type that the user has named. */
   Hyperparameters addTo(
       ModelType model, Hyperparameters usual, GivenSettings given, Hyperparameters effective) {
-    return addTo(new Recommendation(model, usual, ChoiceSentence.join(List.of())), given, effective)
+    return addTo(new Recommendation(model, usual, ModelChoice.of(List.of())), given, effective)
         .hyperparameters();
   }
 
@@ -58,11 +61,13 @@ record FoldChoice(TrainingData data) {
     Hyperparameters was = chosen.hyperparameters();
     Map<String, Object> additional = new HashMap<>(was.additional());
     additional.put(HyperparameterCatalog.FOLDS.key(), folds);
+    List<CodedReason> reasons = new ArrayList<>(chosen.choice().codedReasons());
+    reasons.add(CodedReason.of(ReasonCode.TRAINS_FOLDS, folds));
     return new Recommendation(
         chosen.model(),
         new Hyperparameters(
             was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
-        ChoiceSentence.append(chosen.choice(), ChoiceSentence.TRAINS_FOLDS.with(folds)));
+        ModelChoice.of(reasons));
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset or the workers cannot have the run's folds. */
@@ -74,11 +79,9 @@ record FoldChoice(TrainingData data) {
     long groups = data.manifest().maxFolds();
     if (folds > groups) {
       throw TrainyardException.ofField(
-              ErrorCode.INVALID_HYPERPARAMETER,
-              HyperparameterCatalog.FOLDS.key(),
-              "folds can be at most %d for this dataset: each needs items of its own."
-                  .formatted(groups))
-          .withReason(ReasonCode.FOLDS_NEED_ITEMS, groups);
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.FOLDS.key(),
+          CodedReason.of(ReasonCode.FOLDS_NEED_ITEMS, groups));
     }
     FoldLearner.checkFits(data.layout(spec.model(), spec.hyperparameters()), folds);
   }

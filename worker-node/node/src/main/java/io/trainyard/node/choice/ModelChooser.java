@@ -1,14 +1,16 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelAdvice;
-import io.trainyard.node.choice.ChoiceSentence.Filled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,8 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   Recommendation choose(GivenSettings given) {
     Optional<Encoder> wanted = given.encoder();
     if (wanted.isPresent()) {
-      return withEncoder(wanted.get(), ChoiceSentence.CHOSE_GIVEN_ENCODER.with(wanted.get().key()));
+      return withEncoder(
+          wanted.get(), CodedReason.of(ReasonCode.CHOSE_GIVEN_ENCODER, wanted.get().key()));
     }
     // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
@@ -33,7 +36,7 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   }
 
   private Recommendation follow(ModelAdvice advice, GivenSettings given) {
-    ChoiceSentence why = ChoiceSentence.of(advice.reason());
+    ReasonCode why = advice.reason();
     Object[] values = advice.values().toArray();
     return switch (advice.approach()) {
       case TABULAR_RECIPE ->
@@ -42,77 +45,82 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
               given.hasRecipe()
                   ? data.defaults(ModelType.MLP, given)
                   : TabularRecipe.defaultsFor(data.view()),
-              why.with(values));
+              CodedReason.of(why, values));
       case FIXED_EMBEDDING ->
           given.wantsNoEncoder()
               ? forSetting(ModelType.LSTM, HyperparameterCatalog.ENCODER.key(), given)
-              : recommend(ModelType.MLP, data.defaults(ModelType.MLP), why.with(values));
+              : recommend(ModelType.MLP, data.defaults(ModelType.MLP), CodedReason.of(why, values));
       case PRETRAINED ->
           againstEncoder(given)
               .orElseGet(
                   () ->
                       ifObtainable(
-                          advice.encoders().get(0), why.with(values), advice.encoders().get(1)));
+                          advice.encoders().get(0),
+                          CodedReason.of(why, values),
+                          advice.encoders().get(1)));
       case FROM_SCRATCH -> againstEncoder(given).orElseGet(() -> fromScratch(why, values));
     };
   }
 
-  private static Recommendation recommend(ModelType model, Hyperparameters defaults, Filled why) {
-    return new Recommendation(model, defaults, ChoiceSentence.join(List.of(why)));
+  private static Recommendation recommend(
+      ModelType model, Hyperparameters defaults, CodedReason why) {
+    return new Recommendation(model, defaults, ModelChoice.of(List.of(why)));
   }
 
   private Recommendation forSetting(ModelType model, String key, GivenSettings given) {
     return recommend(
         model,
         data.defaults(model, given),
-        ChoiceSentence.CHOSE_FOR_SETTING.with(model.name(), key));
+        CodedReason.of(ReasonCode.CHOSE_FOR_SETTING, model.name(), key));
   }
 
   private Optional<Recommendation> againstEncoder(GivenSettings given) {
-    return given.againstEncoder().map(key -> fromScratch(ChoiceSentence.CHOSE_FOR_SETTING, key));
+    return given.againstEncoder().map(key -> fromScratch(ReasonCode.CHOSE_FOR_SETTING, key));
   }
 
   /** A download of the substitute would fail like that of the best, so it has to be stored. */
-  private Recommendation ifObtainable(Encoder best, Filled why, Encoder substitute) {
+  private Recommendation ifObtainable(Encoder best, CodedReason why, Encoder substitute) {
     Optional<String> obstacle = cluster.whyUnavailable(best);
     if (obstacle.isEmpty()) {
       return withEncoder(best, why);
     }
     return cluster.isStored(substitute)
         ? withEncoder(
-            substitute, ChoiceSentence.CHOSE_STORED_ENCODER.with(substitute.key(), best.key()))
-        : fromScratch(ChoiceSentence.CHOSE_WITHOUT_WEIGHTS, obstacle.get(), best.key());
+            substitute,
+            CodedReason.of(ReasonCode.CHOSE_STORED_ENCODER, substitute.key(), best.key()))
+        : fromScratch(ReasonCode.CHOSE_WITHOUT_WEIGHTS, obstacle.get(), best.key());
   }
 
-  private Recommendation withEncoder(Encoder encoder, Filled why) {
+  private Recommendation withEncoder(Encoder encoder, CodedReason why) {
     DatasetCompatibility.checkEncoder(encoder, data::fits);
-    List<Filled> sentences = new ArrayList<>(List.of(why, encodingTime(encoder)));
+    List<CodedReason> sentences = new ArrayList<>(List.of(why, encodingTime(encoder)));
     boolean pictures = encoder.input() == Encoder.Input.PICTURES;
     if (pictures && Math.max(data.shape().length(0), data.shape().length(1)) < ENOUGH_PIXELS) {
       sentences.add(
-          ChoiceSentence.PICTURES_SMALL_FOR_ENCODER.with(
-              data.shape().length(1), data.shape().length(0)));
+          CodedReason.of(
+              ReasonCode.PICTURES_SMALL_FOR_ENCODER,
+              data.shape().length(1),
+              data.shape().length(0)));
     }
     if (pictures && data.shape().pictureChannels() == 1) {
-      sentences.add(ChoiceSentence.CNN_MAY_BE_BETTER.with());
+      sentences.add(CodedReason.of(ReasonCode.CNN_MAY_BE_BETTER));
     }
-    return new Recommendation(
-        ModelType.MLP, data.defaults(encoder), ChoiceSentence.join(sentences));
+    return new Recommendation(ModelType.MLP, data.defaults(encoder), ModelChoice.of(sentences));
   }
 
   /** The sentence gets the model type as its first value. */
-  private Recommendation fromScratch(ChoiceSentence why, Object... moreValues) {
+  private Recommendation fromScratch(ReasonCode why, Object... moreValues) {
     ModelType model = ModelSuitability.of(data).get(0).model();
     Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
-    return recommend(model, data.defaults(model), why.with(values));
+    return recommend(model, data.defaults(model), CodedReason.of(why, values));
   }
 
-  private Filled encodingTime(Encoder encoder) {
+  private CodedReason encodingTime(Encoder encoder) {
     long items = data.view().items();
     Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
     double seconds = embedding.seconds(items, cluster.threads().free());
     return seconds <= 100
-        ? ChoiceSentence.ENCODING_SECONDS.with(items, 5 * (int) Math.ceil(seconds / 5))
-        : ChoiceSentence.ENCODING_MINUTES.with(items, (int) Math.round(seconds / 60));
+        ? CodedReason.of(ReasonCode.ENCODING_SECONDS, items, 5 * (int) Math.ceil(seconds / 5))
+        : CodedReason.of(ReasonCode.ENCODING_MINUTES, items, (int) Math.round(seconds / 60));
   }
 }

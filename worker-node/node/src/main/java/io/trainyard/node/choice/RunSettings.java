@@ -1,9 +1,12 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
@@ -77,17 +80,19 @@ public record RunSettings(ClusterMeans cluster) {
   private static Recommendation forMnist(GivenSettings given) {
     ModelType model =
         given.encoder().isPresent() || given.hasRecipe() ? ModelType.MLP : ModelType.CNN;
-    ChoiceSentence.Filled why =
+    CodedReason why =
         given
             .encoder()
-            .map(encoder -> ChoiceSentence.CHOSE_GIVEN_ENCODER.with(encoder.key()))
+            .map(encoder -> CodedReason.of(ReasonCode.CHOSE_GIVEN_ENCODER, encoder.key()))
             .orElseGet(
                 () ->
                     given.hasRecipe()
-                        ? ChoiceSentence.CHOSE_FOR_SETTING.with(
-                            model.name(), HyperparameterCatalog.RECIPE.key())
-                        : ChoiceSentence.CHOSE_FOR_DRAWINGS.with(model.name()));
+                        ? CodedReason.of(
+                            ReasonCode.CHOSE_FOR_SETTING,
+                            model.name(),
+                            HyperparameterCatalog.RECIPE.key())
+                        : CodedReason.of(ReasonCode.CHOSE_FOR_DRAWINGS, model.name()));
     return new Recommendation(
-        model, Hyperparameters.defaultsOf(model), ChoiceSentence.join(List.of(why)));
+        model, Hyperparameters.defaultsOf(model), ModelChoice.of(List.of(why)));
   }
 }

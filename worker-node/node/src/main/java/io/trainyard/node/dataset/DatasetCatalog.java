@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -137,10 +138,10 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
         ref.equals(DatasetName.MNIST)
             ? "Store it with POST /store_mnist_dataset_to_cassandra."
             : "See the list of datasets.";
-    return new TrainyardException(
-            ErrorCode.DATASET_NOT_FOUND,
-            "There is no dataset %s. %s".formatted(Words.printable(ref), remedy))
-        .withReason(ReasonCode.UNKNOWN_DATASET, Words.printable(ref));
+    return TrainyardException.of(
+        ErrorCode.DATASET_NOT_FOUND,
+        CodedReason.of(ReasonCode.UNKNOWN_DATASET, Words.printable(ref)),
+        remedy);
   }
 
   /** The manifest of a dataset, by its complete id. */

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.WarmAnswer;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -291,11 +292,10 @@ public final class DatasetsService implements Datasets {
     DatasetView view = catalog.find(ref);
     List<String> users = usage.usersOf(view.id());
     if (!users.isEmpty()) {
-      throw new TrainyardException(
-              ErrorCode.IN_USE,
-              "Dataset %s is used by %s. Wait for them or cancel them first."
-                  .formatted(view.name(), String.join(", ", users)))
-          .withReason(ReasonCode.DATASET_IN_USE, view.name());
+      throw TrainyardException.of(
+          ErrorCode.IN_USE,
+          CodedReason.of(ReasonCode.DATASET_IN_USE, view.name()),
+          String.join(", ", users));
     }
     if (!view.hasName(ref) || !removeName(view.id(), ref)) {
       removeData(view);

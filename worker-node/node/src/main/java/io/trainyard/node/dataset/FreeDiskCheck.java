@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -23,11 +24,10 @@ final class FreeDiskCheck {
       Files.createDirectories(folder);
       long free = config.freeSpace().freeBytes(folder);
       if (free < least) {
-        throw new TrainyardException(
-                ErrorCode.INSUFFICIENT_STORAGE,
-                "Only %d MB are free on the disk of %s; %d MB are needed. Make room and try again."
-                    .formatted(free / 1_000_000, folder, least / 1_000_000))
-            .withReason(ReasonCode.DISK_FULL, free / 1_000_000, least / 1_000_000);
+        throw TrainyardException.of(
+            ErrorCode.INSUFFICIENT_STORAGE,
+            CodedReason.of(ReasonCode.DISK_FULL, free / 1_000_000, least / 1_000_000),
+            folder);
       }
     } catch (IOException e) {
       throw new TrainyardException(

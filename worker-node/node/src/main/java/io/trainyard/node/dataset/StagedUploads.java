@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -179,11 +180,8 @@ public final class StagedUploads implements Uploads {
   private PendingUpload require(String id) {
     PendingUpload found = pendingUploads.get(id);
     if (found == null) {
-      throw new TrainyardException(
-              ErrorCode.UPLOAD_NOT_FOUND,
-              "There is no upload %s: it may have expired, or been published or discarded."
-                  .formatted(Words.printable(id)))
-          .withReason(ReasonCode.UPLOAD_GONE);
+      throw TrainyardException.of(
+          ErrorCode.UPLOAD_NOT_FOUND, CodedReason.of(ReasonCode.UPLOAD_GONE), Words.printable(id));
     }
     return found;
   }

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Checks Cassandra. */
 public final class CassandraCheck {
   private static final String NAME = "cassandra";
-  private static final String IMPACT =
-      "Datasets and models cannot be read or stored; runs wait until Cassandra is back.";
+  private static final String IMPACT = CodedReason.of(ReasonCode.CASSANDRA_DOWN).sentence();
 
   private CassandraCheck() {}
 
@@ -44,28 +44,12 @@ public final class CassandraCheck {
     }
     Summary summary = replication.apply(state);
     double millis = (System.nanoTime() - began) / 1e6;
-    return state.isComplete() && summary.equals(Summary.ALL_INTACT)
-        ? new Health.Dependency(NAME, Health.State.UP, millis, null)
-        : new Health.Dependency(
-            NAME,
-            Health.State.DEGRADED,
-            millis,
-            describe(state, summary),
-            codedReasons(state, summary));
-  }
-
-  private static String describe(CassandraRingState state, Summary summary) {
-    List<String> sentences = new ArrayList<>();
-    if (!state.isComplete()) {
-      sentences.add(describeSilentNodes(state));
+    if (state.isComplete() && summary.equals(Summary.ALL_INTACT)) {
+      return new Health.Dependency(NAME, Health.State.UP, millis, null);
     }
-    if (summary.underReplicated() > 0) {
-      sentences.add(describeMissingCopies(summary.underReplicated(), state.isComplete()));
-    }
-    if (summary.lost() > 0) {
-      sentences.add(lostData(summary).sentence());
-    }
-    return String.join(" ", sentences);
+    List<CodedReason> reasons = codedReasons(state, summary);
+    String why = reasons.stream().map(CodedReason::sentence).collect(Collectors.joining(" "));
+    return new Health.Dependency(NAME, Health.State.DEGRADED, millis, why, reasons);
   }
 
   private static List<CodedReason> codedReasons(CassandraRingState state, Summary summary) {
@@ -84,32 +68,10 @@ public final class CassandraCheck {
       reasons.add(CodedReason.of(ReasonCode.COPIES_MISSING, summary.underReplicated()));
     }
     if (summary.lost() > 0) {
-      reasons.add(lostData(summary));
+      reasons.add(
+          CodedReason.of(
+              ReasonCode.DATA_LOST, Words.first(summary.descriptions(), summary.lost())));
     }
     return reasons;
-  }
-
-  private static String describeSilentNodes(CassandraRingState state) {
-    if (state.answering() >= state.expected()) {
-      return "All Cassandra nodes answer, but they do not form one cluster yet. Runs continue; new"
-          + " data has one copy until they do.";
-    }
-    String silent =
-        state.silentNodes().isEmpty()
-            ? ""
-            : " (silent: " + String.join(", ", state.silentNodes()) + ")";
-    return ("%d of %d nodes of Cassandra answer%s. Runs continue; new data has one copy until all"
-            + " are back.")
-        .formatted(state.answering(), state.expected(), silent);
-  }
-
-  private static String describeMissingCopies(int waiting, boolean allNodesUp) {
-    return (waiting == 1 ? "1 blob or dataset has" : waiting + " blobs and datasets have")
-        + (allNodesUp ? " one copy; the missing copies are being made." : " one copy.");
-  }
-
-  private static CodedReason lostData(Summary summary) {
-    return CodedReason.of(
-        ReasonCode.DATA_LOST, Words.first(summary.descriptions(), summary.lost()));
   }
 }

@@ -86,12 +86,9 @@ final class HealthCheckRunner {
     if (lastResult.status() == Health.State.DOWN) {
       return lastResult;
     }
+    CodedReason slow = CodedReason.of(ReasonCode.SERVICE_SLOW, check.name());
     return new Health.Dependency(
-        check.name(),
-        Health.State.DEGRADED,
-        null,
-        check.name() + " was up and is slow to answer now.",
-        List.of(CodedReason.of(ReasonCode.SERVICE_SLOW, check.name())));
+        check.name(), Health.State.DEGRADED, null, slow.sentence(), List.of(slow));
   }
 
   private Health.Dependency down(String what) {

@@ -35,20 +35,18 @@ public final class HealthChecks {
   }
 
   public static HealthCheck redis(Ping ping) {
-    return ping("redis", false, "Runs continue; data is read from Cassandra, more slowly.", ping);
+    return ping("redis", false, impact(ReasonCode.REDIS_DOWN), ping);
   }
 
   /** The master, as a worker sees it. */
   public static HealthCheck master(Ping ping) {
-    return ping(
-        "master", false, "Running attempts continue; no new run is accepted or dispatched.", ping);
+    return ping("master", false, impact(ReasonCode.MASTER_DOWN), ping);
   }
 
   /** Kafka, without which no run can change its state. */
   public static HealthCheck kafka(KafkaDiagnostics kafka) {
     String name = "kafka";
-    String impact =
-        "Nothing can be submitted, started or ended; active trainings are suspended after 30 s.";
+    String impact = impact(ReasonCode.KAFKA_DOWN);
     return new HealthCheck(
         name,
         true,
@@ -64,7 +62,8 @@ public final class HealthChecks {
                     name,
                     state,
                     millisSince(began),
-                    "Runs continue; " + status.why() + ".",
+                    CodedReason.of(ReasonCode.KAFKA_DEGRADED, String.valueOf(status.why()))
+                        .sentence(),
                     kafkaProblems(status));
             case DOWN ->
                 new Health.Dependency(
@@ -107,7 +106,7 @@ public final class HealthChecks {
    */
   public static HealthCheck workers(IntSupplier liveWorkers, IntSupplier taskPartitions) {
     String name = "workers";
-    String impact = "Runs are accepted and wait in the queue until a worker starts.";
+    String impact = impact(ReasonCode.WORKERS_DOWN);
     return new HealthCheck(
         name,
         false,
@@ -134,6 +133,11 @@ public final class HealthChecks {
     List<CodedReason> problems = new ArrayList<>(reasons(ReasonCode.KAFKA_RUNS_CONTINUE));
     problems.addAll(coded);
     return problems;
+  }
+
+  /** The plain English of an outage says only what it means; the check says what it has seen. */
+  private static String impact(ReasonCode outage) {
+    return CodedReason.of(outage).sentence();
   }
 
   private static List<CodedReason> reasons(ReasonCode code, Object... values) {

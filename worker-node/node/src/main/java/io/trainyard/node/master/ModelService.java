@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -164,10 +165,7 @@ public final class ModelService implements Models {
       Checkpoint from = run.submission().startFrom();
       if (!run.hasEnded() && from != null && from.blobId().equals(modelId)) {
         throw RunErrors.of(
-                ErrorCode.IN_USE,
-                "Run " + run.id() + " continues from this model and has not ended.",
-                run.id())
-            .withReason(ReasonCode.MODEL_CONTINUED, run.id());
+            ErrorCode.IN_USE, CodedReason.of(ReasonCode.MODEL_CONTINUED, run.id()), run.id());
       }
     }
   }
@@ -176,14 +174,9 @@ public final class ModelService implements Models {
     List<String> labels = journal.registry().labelsOf(run.id());
     if (!labels.isEmpty()) {
       throw RunErrors.of(
-              ErrorCode.IN_USE,
-              "The model of run "
-                  + run.id()
-                  + " is labelled "
-                  + String.join(", ", labels)
-                  + "; move or remove the label first.",
-              run.id())
-          .withReason(ReasonCode.MODEL_LABELLED, String.join(", ", labels));
+          ErrorCode.IN_USE,
+          CodedReason.of(ReasonCode.MODEL_LABELLED, String.join(", ", labels)),
+          run.id());
     }
   }
 

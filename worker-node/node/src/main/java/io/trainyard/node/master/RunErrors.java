@@ -1,6 +1,7 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
@@ -15,10 +16,15 @@ final class RunErrors {
     return of(code, message, runId, null);
   }
 
-  static TrainyardException notFound(String runId) {
+  /** The id of the run is also the detail of the sentence. */
+  static TrainyardException of(ErrorCode code, CodedReason reason, String runId) {
     return new TrainyardException(
-            ErrorCode.RUN_NOT_FOUND, "There is no run " + Words.printable(runId) + ".")
-        .withReason(ReasonCode.UNKNOWN_RUN);
+        Problem.of(code, reason.sentence(runId), null, runId).withReason(reason), null);
+  }
+
+  static TrainyardException notFound(String runId) {
+    return TrainyardException.of(
+        ErrorCode.RUN_NOT_FOUND, CodedReason.of(ReasonCode.UNKNOWN_RUN), Words.printable(runId));
   }
 
   static TrainyardException outcomeUnknown(String runId, Throwable cause) {

@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -140,12 +141,9 @@ public final class SearchService implements Searches {
   private static void requireValidation(DatasetView dataset) {
     if (dataset.validationItems() == 0) {
       throw TrainyardException.ofField(
-              ErrorCode.INVALID_REQUEST,
-              "dataset",
-              "Dataset "
-                  + dataset.name()
-                  + " has no validation items, with which a search compares its trials.")
-          .withReason(ReasonCode.SEARCH_NEEDS_VALIDATION, dataset.name());
+          ErrorCode.INVALID_REQUEST,
+          "dataset",
+          CodedReason.of(ReasonCode.SEARCH_NEEDS_VALIDATION, dataset.name()));
     }
   }
 

@@ -107,33 +107,24 @@ final class WeightsFetches implements WeightsReadiness {
   }
 
   private static StateExplanation explain(Encoder encoder, Status status) {
-    String waits = "waits for the weights of " + encoder.key();
     if (!(status instanceof Status.Working working)) {
-      return new StateExplanation(
-          status instanceof Status.Failed ? waits + ": Cassandra does not answer" : waits,
-          CodedReason.of(ReasonCode.WEIGHTS_LOOKUP, encoder.key()));
+      CodedReason lookup = CodedReason.of(ReasonCode.WEIGHTS_LOOKUP, encoder.key());
+      return new StateExplanation(lookup.sentence(status instanceof Status.Failed ? 1 : 0), lookup);
     }
     boolean storing = working.state() == EncoderView.State.STORING;
     long done = working.doneBytes() / MEGA;
     long all = encoder.bytes() / MEGA;
     DownloadRetry retry = working.retry();
     if (retry != null) {
-      return new StateExplanation(
-          "%s (%d of %d MB; %s)".formatted(waits, done, all, retry.words()),
-          CodedReason.of(
-              ReasonCode.WEIGHTS_RETRYING,
-              encoder.key(),
-              done,
-              all,
-              retry.hubBusy() ? 1 : 0,
-              retry.seconds()));
+      return StateExplanation.of(
+          ReasonCode.WEIGHTS_RETRYING,
+          encoder.key(),
+          done,
+          all,
+          retry.hubBusy() ? 1 : 0,
+          retry.seconds());
     }
-    return new StateExplanation(
-        "%s (%s %d of %d MB)".formatted(waits, storing ? "storing" : "downloading", done, all),
-        CodedReason.of(
-            storing ? ReasonCode.WEIGHTS_STORING : ReasonCode.WEIGHTS_DOWNLOADING,
-            encoder.key(),
-            done,
-            all));
+    ReasonCode code = storing ? ReasonCode.WEIGHTS_STORING : ReasonCode.WEIGHTS_DOWNLOADING;
+    return StateExplanation.of(code, encoder.key(), done, all);
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
@@ -45,6 +46,7 @@ class SentencesTest {
     assertKeysAre("note.", ImportNote.values());
     assertKeysAre("finding.", FindingCode.values());
     assertKeysAre("reason.", ReasonCode.values());
+    assertKeysAre("error.", ErrorCode.values());
   }
 
   @Test

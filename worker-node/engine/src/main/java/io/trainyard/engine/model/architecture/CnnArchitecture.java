@@ -1,5 +1,6 @@
 package io.trainyard.engine.model.architecture;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.ItemShape;
@@ -32,15 +33,7 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
     String layers = HyperparameterCatalog.FILTERS.type().toText(filters);
     return Optional.of(
         ShapeObstacle.of(
-            "with filters="
-                + layers
-                + " it needs at least "
-                + side
-                + " rows and columns (channels come last)."
-                + (filters.size() > 1 ? " Fewer convolutions allow smaller pictures." : ""),
-            ReasonCode.MODEL_PICTURES_TOO_SMALL,
-            layers,
-            side));
+            CodedReason.of(ReasonCode.MODEL_PICTURES_TOO_SMALL, layers, side), filters.size()));
   }
 
   @Override

@@ -10,6 +10,11 @@ import io.trainyard.contract.error.ReasonCode;
  * @param coded the same for other languages
  */
 public record ShapeObstacle(String sentence, CodedReason coded) {
+  /** With the sentence that the catalogue has for the code. */
+  public static ShapeObstacle of(CodedReason coded, Object... details) {
+    return new ShapeObstacle(coded.sentence(details), coded);
+  }
+
   public static ShapeObstacle of(String sentence, ReasonCode code, Object... values) {
     return new ShapeObstacle(sentence, CodedReason.of(code, values));
   }

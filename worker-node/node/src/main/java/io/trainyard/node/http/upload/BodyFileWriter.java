@@ -2,6 +2,7 @@ package io.trainyard.node.http.upload;
 
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -177,9 +178,9 @@ public final class BodyFileWriter {
   }
 
   static TrainyardException tooLarge(long maxBytes) {
-    return new TrainyardException(
-            ErrorCode.BODY_TOO_LARGE,
-            "An upload can have at most " + maxBytes + " bytes (trainyard.http.upload-max-bytes).")
-        .withReason(ReasonCode.UPLOAD_TOO_LARGE, maxBytes / 1_000_000);
+    return TrainyardException.of(
+        ErrorCode.BODY_TOO_LARGE,
+        CodedReason.of(ReasonCode.UPLOAD_TOO_LARGE, maxBytes / 1_000_000),
+        maxBytes);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -35,9 +36,8 @@ public record ModelFileReference(
 
   private static ModelFileReference finished(Run run, RunResult result) {
     if (!run.hasModel()) {
-      throw new TrainyardException(
-              ErrorCode.MODEL_NOT_FOUND, "The model of run " + run.id() + " was removed.")
-          .withReason(ReasonCode.RUN_WITHOUT_MODEL);
+      throw TrainyardException.of(
+          ErrorCode.MODEL_NOT_FOUND, CodedReason.of(ReasonCode.RUN_WITHOUT_MODEL), run.id());
     }
     return new ModelFileReference(
         run,
