@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
@@ -123,7 +124,7 @@ final class AnsweredTableCard {
     List<String> sentences =
         table.notes().stream()
             // The summary has this count, in the language of the window.
-            .filter(note -> !note.endsWith(" unlike the training data."))
+            .filter(note -> !countsUnfamiliarItems(note))
             .map(new ImportNoteTexts(texts)::of)
             .toList();
     notes.setText(
@@ -137,6 +138,13 @@ final class AnsweredTableCard {
         event ->
             new AnswerSaving(context)
                 .save(card, source, destination -> copy(table.file(), destination)));
+  }
+
+  private static boolean countsUnfamiliarItems(String sentence) {
+    return ImportNote.find(sentence)
+        .map(ImportNote.Found::note)
+        .filter(note -> note == ImportNote.ITEM_UNFAMILIAR || note == ImportNote.ITEMS_UNFAMILIAR)
+        .isPresent();
   }
 
   /** Files.copy would give the destination the narrow rights of a temporary file. */

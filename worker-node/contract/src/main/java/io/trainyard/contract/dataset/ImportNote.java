@@ -91,6 +91,8 @@ public enum ImportNote {
   RECORDINGS_WITHOUT_LABEL,
   WINDOWS_CUT,
   WINDOWS_ANSWERED,
+  ITEM_UNFAMILIAR,
+  ITEMS_UNFAMILIAR,
   PERSONS_GROUPED,
   PERSONS_TESTED,
   /** This and the following are reasons to leave out a column. */

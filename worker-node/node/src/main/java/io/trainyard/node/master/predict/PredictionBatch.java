@@ -1,6 +1,7 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
@@ -189,8 +190,9 @@ final class PredictionBatch implements ItemSink {
     }
     if (unfamiliar > 0) {
       notes.add(
-          "%d of %d items %s unlike the training data."
-              .formatted(unfamiliar, items, unfamiliar == 1 ? "is" : "are"));
+          unfamiliar == 1
+              ? ImportNote.ITEM_UNFAMILIAR.sentence(items)
+              : ImportNote.ITEMS_UNFAMILIAR.sentence(unfamiliar, items));
     }
     Double threshold = model.threshold();
     if (threshold != null) {
