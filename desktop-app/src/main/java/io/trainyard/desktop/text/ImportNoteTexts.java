@@ -2,14 +2,12 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.internal.text.BracketedNote;
 import io.trainyard.contract.internal.text.ItemSentences;
 import io.trainyard.contract.internal.text.StoredSentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Words what people should know about an import in the language of the window. Thread-safe. */
 public record ImportNoteTexts(Translations texts) {
@@ -18,9 +16,6 @@ public record ImportNoteTexts(Translations texts) {
   /** How many other items have the same fault. */
   private static final List<String> LIKE_OTHERS =
       List.of("fault.like.line", "fault.like.lines", "fault.like.file", "fault.like.files");
-
-  /** A list of columns has the note on each in brackets, in lower case and without its period. */
-  private static final Pattern CLAUSE = Pattern.compile("(?<=\\()\\p{Ll}[^()]+(?=\\))");
 
   /** An unknown sentence stays in English. */
   public String of(String sentence) {
@@ -52,7 +47,7 @@ public record ImportNoteTexts(Translations texts) {
 
   private Object value(Object value) {
     return value instanceof String text
-        ? withCount(MORE, text, list -> CLAUSE.matcher(list).replaceAll(this::clause))
+        ? withCount(MORE, text, list -> BracketedNote.reword(list, this::find))
         : value;
   }
 
@@ -65,15 +60,5 @@ public record ImportNoteTexts(Translations texts) {
       }
     }
     return beginning.apply(text);
-  }
-
-  private String clause(MatchResult match) {
-    String english = match.group();
-    return Matcher.quoteReplacement(
-        find(Character.toUpperCase(english.charAt(0)) + english.substring(1) + ".")
-            .map(
-                note ->
-                    Character.toLowerCase(note.charAt(0)) + note.substring(1, note.length() - 1))
-            .orElse(english));
   }
 }

@@ -4,12 +4,12 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.internal.text.BracketedNote;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnWarnings;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** What people should know about the way a table was read. */
 final class TableWarnings {
@@ -70,14 +70,8 @@ final class TableWarnings {
     }
     List<String> named =
         leftOut.stream()
-            .map(column -> column.name() + " (" + clause(String.valueOf(column.reason())) + ")")
+            .map(column -> BracketedNote.after(column.name(), String.valueOf(column.reason())))
             .toList();
     warnings.add(ImportNote.COLUMNS_LEFT_OUT.sentence(Words.some(named, COLUMNS_NAMED)));
-  }
-
-  /** Turns a reason, which is a sentence, into a part of another one. */
-  private static String clause(String reason) {
-    return reason.substring(0, 1).toLowerCase(Locale.ROOT)
-        + reason.substring(1, reason.length() - 1);
   }
 }
