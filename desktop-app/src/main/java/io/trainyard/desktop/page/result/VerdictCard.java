@@ -60,7 +60,9 @@ final class VerdictCard extends VBox {
   private Node verdict(Estimate estimate) {
     String expectation = words.expectation(estimate);
     String evidence =
-        words.baseline(estimate) + " " + texts.get("result.measured", estimate.items());
+        words.baseline(estimate)
+            + " "
+            + texts.sentences().get("verdict.measured", estimate.items());
     return estimate.beatsBaseline()
         ? new VBox(
             2,

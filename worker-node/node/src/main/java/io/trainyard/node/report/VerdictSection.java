@@ -17,8 +17,8 @@ record VerdictSection(ReportContent content) {
   record Advice(String text, boolean linksToMistakes, @Nullable String command) {}
 
   record Score(Estimate estimate) {
-    String items() {
-      return Words.amount((double) estimate.items());
+    String measured() {
+      return Sentences.PLAIN.get("verdict.measured", Words.amount((double) estimate.items()));
     }
 
     @Nullable String nearChance() {
@@ -38,12 +38,19 @@ record VerdictSection(ReportContent content) {
               estimate.low(),
               estimate.high()),
           Bar.of(
-              "Always guessing", text(rounded.baseline()), true, end, estimate.baseline(), 0, 0));
+              Sentences.PLAIN.get("verdict.guessing"),
+              text(rounded.baseline()),
+              true,
+              end,
+              estimate.baseline(),
+              0,
+              0));
     }
 
     private String text(BigDecimal figure) {
-      return (estimate.rounded().metric().isShare() ? "%s %% right" : "off by %s")
-          .formatted(RoundedEstimate.text(figure, Locale.US));
+      return Sentences.PLAIN.get(
+          "verdict.bar." + estimate.rounded().metric().word(),
+          RoundedEstimate.text(figure, Locale.US));
     }
   }
 
