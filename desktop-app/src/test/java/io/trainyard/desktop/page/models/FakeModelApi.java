@@ -130,7 +130,7 @@ final class FakeModelApi implements ModelApi {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return List.of("A note about the file.");
+    return List.of("A note about the file.", ImportNote.ITEM_UNFAMILIAR.sentence(1_002));
   }
 
   @Override
