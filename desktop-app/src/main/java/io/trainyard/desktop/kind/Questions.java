@@ -1,16 +1,15 @@
 package io.trainyard.desktop.kind;
 
-import java.util.Map;
+import io.trainyard.contract.model.ItemRequest;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Receives what the user asks the models that are tried. Use it on the JavaFX thread. */
 public interface Questions {
-  /** The image file is created on a background thread. */
+  /** Asks about a picture or another file that is one item. It is created in the background. */
   void askPicture(Supplier<byte[]> file);
 
-  /** The cells are given by column name; an empty one is null. */
-  void askRow(Map<String, @Nullable Object> cells);
+  /** Asks about a row, or about the values of an item. */
+  void askItem(ItemRequest item);
 
   /** Removes the question and its answers. */
   void askNothing();

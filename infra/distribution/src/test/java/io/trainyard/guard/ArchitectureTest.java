@@ -193,7 +193,25 @@ class ArchitectureTest {
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
         .containsExactly(
-            "DataKinds", "KindViews", "ModelInputs", "ModelKinds", "PicturePreparationFinder");
+            "DataKinds",
+            "KindDefaults",
+            "KindViews",
+            "ModelInputs",
+            "ModelKinds",
+            "PicturePreparationFinder");
+  }
+
+  /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */
+  @ArchTest
+  static void nothingElseCanCompareTheStringOfAKind(JavaClasses all) {
+    assertThat(KindRule.filesThatSpellAKind(all))
+        .containsExactly(
+            "DatasetKind",
+            "DatasetManifest",
+            "DatasetView",
+            "DatasetsService",
+            "IdxDatasetReader",
+            "ModelKinds");
   }
 
   @ArchTest static final ArchRule nothingSleeps = SleepRule.RULE;

@@ -1,11 +1,11 @@
 package io.trainyard.desktop.kind.all;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.ModelItems;
@@ -16,18 +16,12 @@ import io.trainyard.desktop.kind.recording.RecordingKindView;
 import io.trainyard.desktop.kind.table.TableItems;
 import io.trainyard.desktop.kind.table.TableKindView;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the kinds of data. Nothing else in the window asks which kind it has. */
 public final class KindViews {
-  private static final Map<String, KindView> BY_MANIFEST_KIND =
-      Map.of(
-          DatasetManifest.TABULAR_CLASSIFICATION, new TableKindView(),
-          DatasetManifest.IMAGE_CLASSIFICATION, new PictureKindView(),
-          DatasetManifest.SERIES_CLASSIFICATION, new RecordingKindView());
-
   private static final Preparation.Cases<ModelItems> ITEMS =
       new Preparation.Cases<>() {
         @Override
@@ -50,7 +44,15 @@ public final class KindViews {
 
   /** The view for the kind that a dataset or the preview of an upload names. */
   public static KindView of(String manifestKind) {
-    return BY_MANIFEST_KIND.getOrDefault(manifestKind, new UnknownKindView());
+    return DatasetKind.named(manifestKind).map(KindViews::of).orElseGet(UnknownKindView::new);
+  }
+
+  private static KindView of(DatasetKind kind) {
+    return switch (kind) {
+      case TABLE -> new TableKindView();
+      case PICTURE -> new PictureKindView();
+      case SERIES -> new RecordingKindView();
+    };
   }
 
   /** What a model takes. One without a preparation takes drawings, like those of MNIST. */
@@ -60,8 +62,8 @@ public final class KindViews {
 
   /** Empty if the item is shown as a row of cells. */
   public static Optional<ItemDrawing> drawing(ItemSample item) {
-    return BY_MANIFEST_KIND.values().stream()
-        .flatMap(kind -> kind.drawing(item).stream())
+    return Stream.of(DatasetKind.values())
+        .flatMap(kind -> of(kind).drawing(item).stream())
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.desktop.kind.table;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.TextFiles;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
@@ -35,7 +36,9 @@ public record TableItems(TablePreparation table) implements ModelItems {
 
   @Override
   public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
-    RowForm form = new RowForm(context.texts(), questions::askRow, files.file());
+    RowForm form =
+        new RowForm(
+            context.texts(), cells -> questions.askItem(ItemRequest.ofRow(cells)), files.file());
     form.show(table);
     return form;
   }

@@ -15,9 +15,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The model calls of the cluster. They block: use them in background tasks only. */
 interface ModelApi {
@@ -29,8 +27,8 @@ interface ModelApi {
   /** Classifies an image with the model of a run, or with its newest checkpoint. */
   Prediction predict(String runId, byte[] picture);
 
-  /** Classifies a row of a table. */
-  Prediction predict(String runId, Map<String, @Nullable Object> row);
+  /** Classifies a row of a table, or the values of an item. */
+  Prediction predict(String runId, ItemRequest item);
 
   /** Classifies several image files. The answers are in the order of the files. */
   List<ItemPrediction> predictAll(String runId, List<Path> pictures);
@@ -69,8 +67,8 @@ interface ModelApi {
       }
 
       @Override
-      public Prediction predict(String runId, Map<String, @Nullable Object> row) {
-        return client.get().models().predict(runId, ItemRequest.ofRow(row));
+      public Prediction predict(String runId, ItemRequest item) {
+        return client.get().models().predict(runId, item);
       }
 
       @Override

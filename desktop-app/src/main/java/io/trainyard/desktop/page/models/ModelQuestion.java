@@ -1,9 +1,8 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.Prediction;
-import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** What the user asks the models about. */
 sealed interface ModelQuestion {
@@ -22,15 +21,11 @@ sealed interface ModelQuestion {
     }
   }
 
-  /**
-   * A row of a table.
-   *
-   * @param cells the cells by column name; null for an empty cell
-   */
-  record Row(Map<String, @Nullable Object> cells) implements ModelQuestion {
+  /** A row of a table, or the values of an item. */
+  record Item(ItemRequest item) implements ModelQuestion {
     @Override
     public Prediction ask(ModelApi api, String runId) {
-      return api.predict(runId, cells);
+      return api.predict(runId, item);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -105,8 +105,8 @@ final class TriedModels implements Questions {
   }
 
   @Override
-  public void askRow(Map<String, @Nullable Object> cells) {
-    ask(new ModelQuestion.Row(cells));
+  public void askItem(ItemRequest item) {
+    ask(new ModelQuestion.Item(item));
   }
 
   @Override

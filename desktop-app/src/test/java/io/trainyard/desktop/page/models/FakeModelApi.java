@@ -9,6 +9,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Prediction;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +86,8 @@ final class FakeModelApi implements ModelApi {
   }
 
   @Override
-  public Prediction predict(String runId, Map<String, @Nullable Object> row) {
+  public Prediction predict(String runId, ItemRequest item) {
+    Map<String, @Nullable Object> row = Objects.requireNonNull(item.row());
     requests.add("predict " + runId + " " + row);
     check();
     Prediction answer = predict(runId, new byte[0]);

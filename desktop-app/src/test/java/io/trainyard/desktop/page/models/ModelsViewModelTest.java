@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -221,7 +222,7 @@ class ModelsViewModelTest {
 
     models.toggle("ship");
     held.doAll();
-    models.tried().ask(new ModelQuestion.Row(Map.of("age", "22")));
+    models.tried().ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("age", "22"))));
     held.doAll();
 
     assertThat(models.tried().inputs().get().map(ModelDetails::items))

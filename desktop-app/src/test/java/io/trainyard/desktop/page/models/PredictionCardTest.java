@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
@@ -167,7 +168,7 @@ class PredictionCardTest {
             List.of(),
             Instant.EPOCH);
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
-    ModelQuestion question = new ModelQuestion.Row(Map.of("review", "Dull."));
+    ModelQuestion question = new ModelQuestion.Item(ItemRequest.ofRow(Map.of("review", "Dull.")));
     onWindow(
         () -> {
           PredictionCard card =

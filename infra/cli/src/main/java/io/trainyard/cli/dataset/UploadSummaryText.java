@@ -5,11 +5,12 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,10 +24,12 @@ final class UploadSummaryText {
   private static final int VALUES_SHOWN = 3;
 
   private final UploadPreview preview;
+  private final Optional<DatasetKind.Axes> axes;
   private final List<String> lines = new ArrayList<>();
 
   private UploadSummaryText(UploadPreview preview) {
     this.preview = preview;
+    this.axes = DatasetKind.named(preview.kind()).flatMap(DatasetKind::axes);
   }
 
   /**
@@ -58,11 +61,12 @@ final class UploadSummaryText {
         preview.testItems() > 0
             ? "test items: " + QuantityFormat.count(preview.testItems())
             : "one in six becomes a test item";
-    if (preview.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)) {
-      return "%s recordings of %s, %s"
+    if (axes.isPresent()) {
+      return "%s %s of %s, %s"
           .formatted(
               QuantityFormat.count(preview.items()),
-              QuantityFormat.count(preview.itemShape().get(1), "step"),
+              axes.get().items(),
+              QuantityFormat.count(preview.itemShape().get(1), axes.get().position()),
               test);
     }
     String kind = textColumns().isEmpty() ? " of " + shape + " numbers, " : " with text, ";
@@ -93,9 +97,7 @@ final class UploadSummaryText {
   }
 
   private void columns() {
-    if (preview.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)) {
-      add("channels", Words.some(preview.columns(), COLUMNS_SHOWN));
-    }
+    axes.ifPresent(named -> add(named.rows(), Words.some(preview.columns(), COLUMNS_SHOWN)));
     if (!textColumns().isEmpty()) {
       add("texts", DatasetText.learnedAsText(textColumns()));
     }

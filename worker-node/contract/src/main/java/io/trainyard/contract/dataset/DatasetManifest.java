@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * JSON, so storing the same data twice gives one dataset. Name and time are not part of it because
  * they can differ between two uploads of the same data.
  *
- * @param kind {@value #IMAGE_CLASSIFICATION}, {@value #TABULAR_CLASSIFICATION} or {@value
- *     #SERIES_CLASSIFICATION}
+ * @param kind the kind of data, such as {@value #IMAGE_CLASSIFICATION}
  * @param itemShape up to three dimensions: rows, columns and channels
  * @param classes number of classes, at most 1000
  * @param labels one name for each class

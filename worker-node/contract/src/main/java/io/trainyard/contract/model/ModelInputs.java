@@ -1,8 +1,11 @@
 package io.trainyard.contract.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.TablePreparation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param labels the names of the classes
  * @param itemShape shape of an item
  * @param preparation how an item is made from a row or a picture; null if the model takes only the
- *     numbers of an item, or recordings
+ *     numbers of an item, or another kind of data
  * @param series how an item is made from a recording. Released clients could not read it as the
  *     preparation
+ * @param other the preparation of any later kind, which released clients ignore here. A client that
+ *     does not know its type reads null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ModelInputs(
@@ -23,10 +28,22 @@ public record ModelInputs(
     List<String> labels,
     List<Integer> itemShape,
     @Nullable Preparation preparation,
-    @Nullable SeriesPreparation series) {
+    @Nullable SeriesPreparation series,
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type", defaultImpl = Void.class)
+        @Nullable Preparation other) {
   public ModelInputs {
     labels = List.copyOf(labels);
     itemShape = List.copyOf(itemShape);
+  }
+
+  /** Creates the inputs of a model of rows, pictures or recordings. */
+  public ModelInputs(
+      String runId,
+      List<String> labels,
+      List<Integer> itemShape,
+      @Nullable Preparation preparation,
+      @Nullable SeriesPreparation series) {
+    this(runId, labels, itemShape, preparation, series, null);
   }
 
   /** Puts the preparation into the field for its kind. */
@@ -39,12 +56,19 @@ public record ModelInputs(
         runId,
         labels,
         itemShape,
-        preparation instanceof SeriesPreparation ? null : preparation,
-        preparation instanceof SeriesPreparation recordings ? recordings : null);
+        allClientsKnow(preparation) ? preparation : null,
+        preparation instanceof SeriesPreparation recordings ? recordings : null,
+        allClientsKnow(preparation) || preparation instanceof SeriesPreparation
+            ? null
+            : preparation);
+  }
+
+  private static boolean allClientsKnow(@Nullable Preparation preparation) {
+    return preparation instanceof TablePreparation || preparation instanceof PicturePreparation;
   }
 
   /** The preparation of any kind. */
   public @Nullable Preparation anyPreparation() {
-    return series == null ? preparation : series;
+    return other != null ? other : series != null ? series : preparation;
   }
 }

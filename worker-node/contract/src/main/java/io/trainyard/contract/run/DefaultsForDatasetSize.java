@@ -1,6 +1,5 @@
 package io.trainyard.contract.run;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -35,13 +34,21 @@ final class DefaultsForDatasetSize {
 
   private DefaultsForDatasetSize() {}
 
-  static Hyperparameters of(ModelType model, DatasetView dataset) {
+  static Hyperparameters ofRows(ModelType model, DatasetView dataset) {
+    return of(model, dataset, /* table= */ true);
+  }
+
+  /** For pictures, and other items without defaults of their own. */
+  static Hyperparameters ofItems(ModelType model, DatasetView dataset) {
+    return of(model, dataset, /* table= */ false);
+  }
+
+  private static Hyperparameters of(ModelType model, DatasetView dataset, boolean table) {
     Hyperparameters usual = model.defaults;
     long items = Math.max(1, dataset.trainingItems());
     int batchSize =
         batchSize(items, Math.min(usual.batchSize(), largestBatch(dataset.itemShape())));
     long iterationsPerEpoch = ceilDiv(items, batchSize);
-    boolean table = dataset.kind().equals(DatasetManifest.TABULAR_CLASSIFICATION);
     long enough = ceilDiv(table ? TABLE_ITERATIONS : PICTURE_ITERATIONS, iterationsPerEpoch);
     long usualEpochs = table ? tableEpochs(items, usual.epochs()) : usual.epochs();
     int epochs = (int) Math.max(usualEpochs, Math.min(enough, MOST_EPOCHS));

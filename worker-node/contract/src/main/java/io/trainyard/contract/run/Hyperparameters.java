@@ -2,7 +2,6 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
@@ -79,9 +78,7 @@ public record Hyperparameters(
    * items; for MNIST, they are those of {@link #defaultsOf(ModelType)}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return dataset.kind().equals(DatasetManifest.SERIES_CLASSIFICATION)
-        ? RecordingDefaults.of(model, dataset)
-        : DefaultsForDatasetSize.of(model, dataset);
+    return KindDefaults.of(dataset).defaults().apply(model, dataset);
   }
 
   /** The default hyperparameters of an MLP that learns from this encoder, which they name. */

@@ -2,6 +2,7 @@ package io.trainyard.data.kind;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
@@ -18,8 +19,8 @@ public interface DataKind {
   /** So many items show what a dataset is like. */
   int MAX_SAMPLES = 30;
 
-  /** The kind as a manifest names it. */
-  String name();
+  /** The kind that its manifests name. */
+  DatasetKind kind();
 
   /** The names for the values of samples. */
   List<String> columns();

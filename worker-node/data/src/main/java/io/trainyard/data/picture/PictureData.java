@@ -3,6 +3,7 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
@@ -17,8 +18,8 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   private static final int MAX_VALUES = 50;
 
   @Override
-  public String name() {
-    return DatasetManifest.IMAGE_CLASSIFICATION;
+  public DatasetKind kind() {
+    return DatasetKind.PICTURE;
   }
 
   @Override

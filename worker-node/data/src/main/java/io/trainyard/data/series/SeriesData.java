@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
@@ -16,8 +17,8 @@ import java.util.stream.IntStream;
 /** Recordings over time. */
 public record SeriesData(SeriesPreparation series) implements DataKind {
   @Override
-  public String name() {
-    return DatasetManifest.SERIES_CLASSIFICATION;
+  public DatasetKind kind() {
+    return DatasetKind.SERIES;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
@@ -22,8 +23,8 @@ import java.util.Optional;
  */
 public record TableData(TablePreparation table, List<Feature> features) implements DataKind {
   @Override
-  public String name() {
-    return DatasetManifest.TABULAR_CLASSIFICATION;
+  public DatasetKind kind() {
+    return DatasetKind.TABLE;
   }
 
   @Override

@@ -85,6 +85,11 @@ public interface ModelKind {
     return false;
   }
 
+  /** Whether a model with an embedding shows the learned items that are nearest to a new one. */
+  default boolean showsNearestItems() {
+    return false;
+  }
+
   /** The sentence to add if a model type needs items of another shape. */
   default Optional<String> shapeHint() {
     return Optional.empty();

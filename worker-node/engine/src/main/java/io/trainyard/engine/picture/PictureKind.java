@@ -89,6 +89,11 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
     return item.rank() == 2 || item.rank() == 3;
   }
 
+  @Override
+  public boolean showsNearestItems() {
+    return true;
+  }
+
   /** Only embeddings: the mean of a class's pixels tells nothing. */
   @Override
   public boolean hasClassCentres(ItemShape input) {

@@ -106,7 +106,7 @@ public record ImportableDataset(
 
   private static void checkManifest(DatasetManifest manifest) {
     DataKind kind = DataKinds.of(manifest);
-    require(manifest.kind().equals(kind.name()), "its kind is unknown");
+    require(manifest.kind().equals(kind.kind().key()), "its kind is unknown");
     require(
         manifest.classes() >= 1 && manifest.classes() <= NetworkLayout.MAX_CLASSES,
         "its number of classes is not supported");

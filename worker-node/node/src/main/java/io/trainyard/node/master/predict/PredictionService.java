@@ -18,7 +18,7 @@ import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.run.RunRegistry;
@@ -102,7 +102,8 @@ public final class PredictionService implements Predictor {
   public SimilarPictures nearest(String model, Item item) {
     OpenModel open = open(model);
     ModelProvenance trained = open.provenance();
-    if (!(trained.embedding().orElse(null) instanceof PictureEmbedding embedding)) {
+    Embedding embedding = trained.embedding().orElse(null);
+    if (embedding == null || !trained.kind().showsNearestItems()) {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());

@@ -1,0 +1,50 @@
+package io.trainyard.contract.internal.kind;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.Preparation;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds of data by their names in manifests, views and previews. Code that has no {@link
+ * Preparation} switches over it, so the compiler names each list that lacks a new kind.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // Axes has only strings
+public enum DatasetKind {
+  TABLE(DatasetManifest.TABULAR_CLASSIFICATION, null),
+  PICTURE(DatasetManifest.IMAGE_CLASSIFICATION, null),
+  SERIES(DatasetManifest.SERIES_CLASSIFICATION, new Axes("recordings", "channels", "step"));
+
+  private final String key;
+  private final @Nullable Axes axes;
+
+  DatasetKind(String key, @Nullable Axes axes) {
+    this.key = key;
+    this.axes = axes;
+  }
+
+  /**
+   * The English words for items of two dimensions whose rows have names.
+   *
+   * @param items in the plural
+   * @param rows in the plural
+   * @param position one place in a row
+   */
+  public record Axes(String items, String rows, String position) {}
+
+  /** Empty for a kind that only a newer version knows. */
+  public static Optional<DatasetKind> named(String key) {
+    return Stream.of(values()).filter(kind -> kind.key.equals(key)).findFirst();
+  }
+
+  /** As {@link DatasetManifest#kind} has it. */
+  public String key() {
+    return key;
+  }
+
+  /** Empty if the shape of an item says enough. */
+  public Optional<Axes> axes() {
+    return Optional.ofNullable(axes);
+  }
+}
