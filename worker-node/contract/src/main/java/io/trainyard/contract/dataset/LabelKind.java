@@ -1,11 +1,17 @@
 package io.trainyard.contract.dataset;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** What the label of a table is taken for. */
 public enum LabelKind {
   CLASSES,
   NUMBER;
+
+  /** What data with this preparation predicts. Data without one has classes. */
+  public static LabelKind of(@Nullable Preparation preparation) {
+    return NumberLabel.of(preparation) == null ? CLASSES : NUMBER;
+  }
 
   /** As the option predict has it. */
   public String word() {

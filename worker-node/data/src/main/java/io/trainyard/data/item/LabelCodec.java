@@ -1,8 +1,10 @@
 package io.trainyard.data.item;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,8 +17,11 @@ public sealed interface LabelCodec {
     if (manifest.labelFloats() != null) {
       return new Floats(manifest.labelFloats());
     }
-    NumberLabel number = NumberLabel.of(manifest.preparation());
-    return number == null ? new ClassIndex(manifest.classes()) : new Level(number.levels());
+    return switch (LabelKind.of(manifest.preparation())) {
+      case CLASSES -> new ClassIndex(manifest.classes());
+      case NUMBER ->
+          new Level(Objects.requireNonNull(NumberLabel.of(manifest.preparation())).levels());
+    };
   }
 
   /** How many values a label has. */

@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.ItemShape;
@@ -8,6 +9,7 @@ import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.label.ClassExport;
 import io.trainyard.engine.export.label.NumberExport;
 import io.trainyard.engine.kind.ModelKinds;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what the kinds of a model's data and label bring to its exports. */
@@ -21,9 +23,12 @@ public final class ModelExports {
 
   /** The one place where exports tell the kinds of label apart. */
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
-    NumberLabel number = NumberLabel.of(model.preparation());
-    return number == null
-        ? new ClassExport(model.labels(), threshold)
-        : new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());
+    return switch (LabelKind.of(model.preparation())) {
+      case CLASSES -> new ClassExport(model.labels(), threshold);
+      case NUMBER -> {
+        NumberLabel number = Objects.requireNonNull(NumberLabel.of(model.preparation()));
+        yield new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());
+      }
+    };
   }
 }

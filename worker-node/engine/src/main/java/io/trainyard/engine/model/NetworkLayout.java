@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.CodedReason;
@@ -18,6 +19,7 @@ import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +61,8 @@ public record NetworkLayout(
       int classes,
       @Nullable Preparation preparation,
       Hyperparameters hyperparameters) {
-    NumberLabel number = NumberLabel.of(preparation);
-    if (number == null && (classes < 2 || classes > MAX_CLASSES)) {
+    LabelKind label = LabelKind.of(preparation);
+    if (label == LabelKind.CLASSES && (classes < 2 || classes > MAX_CLASSES)) {
       throw new UnsupportedShapeException(
           model,
           item,
@@ -71,7 +73,10 @@ public record NetworkLayout(
     NetworkArchitecture architecture = kind.architecture(model, hyperparameters);
     refuse(model, item, architecture.obstacle(item));
     Target target =
-        number == null ? new Classes(classes, architecture.labelSmoothing()) : new Numbers(number);
+        switch (label) {
+          case CLASSES -> new Classes(classes, architecture.labelSmoothing());
+          case NUMBER -> new Numbers(Objects.requireNonNull(NumberLabel.of(preparation)));
+        };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
     if (layout.parameters() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
