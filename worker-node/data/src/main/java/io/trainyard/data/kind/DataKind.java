@@ -45,6 +45,11 @@ public interface DataKind {
   /** What is wrong with the items that a manifest from another cluster describes. */
   Optional<String> importFault(DatasetManifest manifest);
 
+  /** Whether version 0.2.0, which refuses unknown fields, can import this preparation. */
+  default boolean fitsExportFormat2() {
+    return false;
+  }
+
   /** A new preparer for the items of one request to a model. */
   ItemPreparer preparer(ItemShape shape);
 }

@@ -46,6 +46,11 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   }
 
   @Override
+  public boolean fitsExportFormat2() {
+    return true;
+  }
+
+  @Override
   public ItemPreparer preparer(ItemShape shape) {
     return new PictureItemPreparer(shape, preparation, PredictionItem::convertHeif);
   }

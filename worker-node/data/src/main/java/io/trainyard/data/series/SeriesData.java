@@ -47,6 +47,11 @@ public record SeriesData(SeriesPreparation series) implements DataKind {
   }
 
   @Override
+  public boolean fitsExportFormat2() {
+    return series.source().sensors() == null;
+  }
+
+  @Override
   public ItemPreparer preparer(ItemShape shape) {
     return new SeriesItemPreparer(series);
   }

@@ -71,6 +71,11 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
   }
 
   @Override
+  public boolean fitsExportFormat2() {
+    return true;
+  }
+
+  @Override
   public ItemPreparer preparer(ItemShape shape) {
     return new TableItemPreparer(table);
   }

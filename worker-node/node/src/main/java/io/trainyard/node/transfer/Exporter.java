@@ -19,6 +19,7 @@ import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
+import io.trainyard.data.DataKinds;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.RunResolver;
 import io.trainyard.node.run.Run;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * of metrics in memory, whatever the size. Blocking; safe for use by any thread.
  */
 public final class Exporter {
-  private static final int FORMAT_WITHOUT_FLOAT_LABELS = 2;
+  private static final int OLDER_FORMAT = 2;
 
   private final Supplier<RunRegistry> registry;
   private final ExportSource source;
@@ -126,8 +127,13 @@ public final class Exporter {
 
   /** The oldest format that holds these datasets, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets) {
-    boolean floats = datasets.stream().anyMatch(id -> source.manifest(id).labelFloats() != null);
-    return floats ? ExportIndex.FORMAT : FORMAT_WITHOUT_FLOAT_LABELS;
+    return datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
+        ? OLDER_FORMAT
+        : ExportIndex.FORMAT;
+  }
+
+  private static boolean fitsOlderFormat(DatasetManifest manifest) {
+    return manifest.labelFloats() == null && DataKinds.of(manifest).fitsExportFormat2();
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

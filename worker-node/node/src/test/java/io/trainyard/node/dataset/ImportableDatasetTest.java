@@ -7,12 +7,15 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.node.store.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ImportableDatasetTest {
@@ -21,12 +24,44 @@ class ImportableDatasetTest {
   /** Shape of items with 998 bytes and a 2-byte label, so that 5,000 fit in a chunk. */
   private static final List<Integer> SHAPE = List.of(998, 1);
 
+  private static final NumberLabel PRICE =
+      new NumberLabel(
+          500,
+          new NumberLabel.Levels(0, 1e6, 500, 100),
+          new NumberLabel.Targets(0, 1000, null, 500, 100));
+
   private int reads;
   private List<String> warnings = List.of();
 
   private ImportableDataset check(DatasetSplit training, int chunkItems) throws IOException {
     DatasetManifest manifest =
         DatasetManifest.ofPictures(SHAPE, List.of("a", "b"), false, training, NONE, NONE);
+    return check(manifest, 1000 * chunkItems);
+  }
+
+  /** Checks one picture with a label of so many floats. */
+  private ImportableDataset checkFloats(int labelFloats, @Nullable NumberLabel number)
+      throws IOException {
+    DatasetManifest manifest =
+        new DatasetManifest(
+            DatasetManifest.IMAGE_CLASSIFICATION,
+            SHAPE,
+            1,
+            List.of("price"),
+            false,
+            null,
+            null,
+            new DatasetSplit(1, List.of("c")),
+            NONE,
+            NONE,
+            new PicturePreparation(PicturePreparation.Fit.STRETCH, null, number),
+            null,
+            null,
+            labelFloats);
+    return check(manifest, 998 + labelFloats * Double.BYTES);
+  }
+
+  private ImportableDataset check(DatasetManifest manifest, int chunkBytes) throws IOException {
     byte[] json = Json.bytes(manifest);
     DatasetView view =
         new DatasetView(
@@ -38,7 +73,7 @@ class ImportableDatasetTest {
             SHAPE,
             2,
             List.of("a", "b"),
-            training.items(),
+            manifest.training().items(),
             0,
             0,
             1,
@@ -53,7 +88,7 @@ class ImportableDatasetTest {
         json,
         chunk -> {
           reads++;
-          return new byte[1000 * chunkItems];
+          return new byte[chunkBytes];
         });
   }
 
@@ -65,6 +100,20 @@ class ImportableDatasetTest {
 
     assertThat(reads).isEqualTo(1);
     assertThat(adopted.details().classItems()).containsExactly(500_000_000L, 0L);
+  }
+
+  @Test
+  void takesANumberAsOneFloat() throws IOException {
+    assertThat(checkFloats(1, PRICE).details().classItems()).containsExactly(1L);
+  }
+
+  @Test
+  void rejectsFloatLabelsThatDoNotFitWhatIsPredicted() {
+    String fault = "its labels do not fit what it predicts";
+
+    assertThatThrownBy(() -> checkFloats(1, null)).hasMessageContaining(fault);
+    assertThatThrownBy(() -> checkFloats(0, PRICE)).hasMessageContaining(fault);
+    assertThatThrownBy(() -> checkFloats(2, PRICE)).hasMessageContaining(fault);
   }
 
   @Test

@@ -73,6 +73,11 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
             split(0, 1, 2),
             split(1),
             split(2, 0));
+    return storeDataset(name, manifest);
+  }
+
+  /** Stores the manifest without its chunks. */
+  DatasetView storeDataset(String name, DatasetManifest manifest) {
     return describe(put(Json.bytes(manifest)), name);
   }
 

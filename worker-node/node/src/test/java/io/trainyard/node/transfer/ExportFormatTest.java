@@ -1,0 +1,107 @@
+package io.trainyard.node.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
+import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.transfer.ExportIndex;
+import io.trainyard.node.service.ExportRequest;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExportFormatTest {
+  private static final DatasetSplit NONE = new DatasetSplit(0, List.of());
+  private static final NumberLabel PRICE =
+      new NumberLabel(
+          500,
+          new NumberLabel.Levels(0, 1e6, 500, 100),
+          new NumberLabel.Targets(0, 1000, null, 500, 100));
+
+  @TempDir Path folder;
+  private final TwoClusters clusters = new TwoClusters();
+
+  @Test
+  void picturesAndTablesHaveFormat2() throws IOException {
+    TablePreparation table =
+        new TablePreparation(List.of(), List.of("price"), true, "price", null, null, PRICE);
+    store("table", DatasetManifest.TABULAR_CLASSIFICATION, table, null);
+
+    assertThat(formatOf("animals", "table")).isEqualTo(2);
+  }
+
+  @Test
+  void oneDatasetWithFloatLabelsNeedsFormat3() throws IOException {
+    store("levels", DatasetManifest.SERIES_CLASSIFICATION, recordings(null, PRICE), null);
+    store("floats", DatasetManifest.SERIES_CLASSIFICATION, recordings(null, PRICE), 1);
+
+    assertThat(formatOf("animals", "levels")).isEqualTo(2);
+    assertThat(formatOf("animals", "floats")).isEqualTo(3);
+  }
+
+  @Test
+  void oneDatasetOfJoinedSensorsNeedsFormat3() throws IOException {
+    store("single", DatasetManifest.SERIES_CLASSIFICATION, recordings(null, null), null);
+    store(
+        "joined",
+        DatasetManifest.SERIES_CLASSIFICATION,
+        recordings(List.of("acc", "gyro"), null),
+        null);
+
+    assertThat(formatOf("animals", "single")).isEqualTo(2);
+    assertThat(formatOf("animals", "joined")).isEqualTo(3);
+  }
+
+  private static Preparation recordings(
+      @Nullable List<String> sensors, @Nullable NumberLabel number) {
+    SeriesSource source =
+        new SeriesSource(SeriesSource.Form.FILES, null, null, null, null, sensors);
+    return new SeriesPreparation(List.of(new Feature("x", 0, 1)), 9, source, number);
+  }
+
+  private void store(
+      String name, String kind, Preparation preparation, @Nullable Integer labelFloats) {
+    clusters.storeThere.storeDataset(
+        name,
+        new DatasetManifest(
+            kind,
+            List.of(1, 9),
+            1,
+            List.of("price"),
+            false,
+            NumberFormat.FLOAT,
+            null,
+            NONE,
+            NONE,
+            NONE,
+            preparation,
+            null,
+            null,
+            labelFloats));
+  }
+
+  private int formatOf(String... datasets) throws IOException {
+    Path file = folder.resolve("export.zip");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      clusters.export(new ExportRequest(List.of(), List.of(), List.of(datasets), false), out);
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      byte[] index = zip.getInputStream(zip.getEntry("trainyard.json")).readAllBytes();
+      return Json.read(index, ExportIndex.class).format();
+    }
+  }
+}
