@@ -42,6 +42,8 @@ def read_export(path: Path) -> Dataset:
         manifest = json.loads(export.read(f"blobs/{datasets[0]}"))
         if len(manifest["itemShape"]) != 2 or manifest.get("numbers", "BYTE") != "BYTE":
             raise ValueError(f"the dataset in {path} does not consist of grey pictures")
+        if "labelFloats" in manifest:
+            raise ValueError(f"the labels of the dataset in {path} are numbers, not classes")
         rows, columns = manifest["itemShape"]
         training, validation, test = (
             _read_split(export, manifest[name]["chunks"], (rows, columns))

@@ -8,13 +8,14 @@ import torch
 from dataset import read_export
 
 
-def write_export(path: Path, item_shape: list[int]) -> Path:
+def write_export(path: Path, item_shape: list[int], **fields: int) -> Path:
     manifest = {
         "itemShape": item_shape,
         "classes": 300,
         "training": {"items": 3, "chunks": ["b", "a"]},
         "validation": {"items": 1, "chunks": ["c"]},
         "test": {"items": 1, "chunks": ["a"]},
+        **fields,
     }
     with ZipFile(path, "w") as export:
         export.writestr("blobs/a", bytes([1, 2, 0, 51, 102, 153, 204, 255]))
@@ -43,3 +44,8 @@ def test_reads_pixels_row_by_row_from_zero_to_one(tmp_path: Path) -> None:
 def test_rejects_colour_pictures(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="does not consist of grey pictures"):
         read_export(write_export(tmp_path / "export.zip", [1, 2, 3]))
+
+
+def test_rejects_labels_that_are_floats(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="are numbers, not classes"):
+        read_export(write_export(tmp_path / "export.zip", [2, 3], labelFloats=1))
