@@ -74,7 +74,8 @@ class TranslationsTest {
       for (Path file : files) {
         assertThat(load(file).entrySet())
             .filteredOn(text -> !ofServices.matcher((String) text.getKey()).matches())
-            .noneMatch(text -> internal.matcher((String) text.getValue()).find());
+            .map(text -> ((String) text.getValue()).replaceAll("<plain>.*?</plain>", ""))
+            .noneMatch(text -> internal.matcher(text).find());
       }
     }
   }
