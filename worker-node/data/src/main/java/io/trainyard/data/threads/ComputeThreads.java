@@ -100,8 +100,8 @@ public final class ComputeThreads implements AutoCloseable {
    * Returns the results in the order of the pieces; empty if one was stopped.
    *
    * @param atOnce the most pieces that run at a time, for example because of their memory
-   * @param stopped only the calling thread asks it: whenever its own piece does, and many times a
-   *     second while it waits. It may throw
+   * @param stopped only the calling thread asks it: whenever its own piece does, and while it
+   *     waits, soon after another piece has asked or ended. It may throw
    */
   public <T> Optional<List<T>> map(int pieces, int atOnce, BooleanSupplier stopped, Task<T> task)
       throws IOException {
@@ -109,7 +109,7 @@ public final class ComputeThreads implements AutoCloseable {
     StopRelay relay = new StopRelay(stopped);
     IntConsumer piece = index -> relay.run(index, task).ifPresent(r -> results.set(index, r));
     try {
-      pool.run(new Job(pieces, atOnce, piece), relay::ask);
+      pool.run(new Job(pieces, atOnce, piece), relay::askIfProgressed);
     } catch (StopRelay.PieceIoException e) {
       throw e.getCause();
     }

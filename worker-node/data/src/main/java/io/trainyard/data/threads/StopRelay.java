@@ -3,6 +3,7 @@ package io.trainyard.data.threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Passes a stop signal that only its creator's thread may ask on to pieces on other threads. */
@@ -10,6 +11,7 @@ final class StopRelay implements BooleanSupplier {
   private final Thread owner = Thread.currentThread();
   private final BooleanSupplier signal;
   private volatile boolean stopped;
+  private final AtomicBoolean progressed = new AtomicBoolean();
 
   /** Carries the exception of a piece to the caller, which unwraps it. */
   static final class PieceIoException extends UncheckedIOException {
@@ -26,11 +28,20 @@ final class StopRelay implements BooleanSupplier {
   public boolean getAsBoolean() {
     if (Thread.currentThread().equals(owner)) {
       ask();
+    } else {
+      progressed.set(true);
     }
     return stopped;
   }
 
-  void ask() {
+  /** Callers count each question as progress, so a piece that hangs must not cause any. */
+  void askIfProgressed() {
+    if (progressed.getAndSet(false)) {
+      ask();
+    }
+  }
+
+  private void ask() {
     boolean goesOn = false;
     try {
       goesOn = !stopped && !signal.getAsBoolean();
@@ -49,6 +60,7 @@ final class StopRelay implements BooleanSupplier {
       throw new PieceIoException(e);
     } finally {
       stopUnless(result.isPresent());
+      progressed.set(true);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.data.threads;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -132,6 +133,33 @@ class ComputeThreadsTest {
 
     assertThat(results).isEmpty();
     assertThat(asking).containsExactly(caller);
+  }
+
+  @Test
+  void aPieceThatHangsDoesNotLookLikeProgress() throws IOException {
+    Thread caller = Thread.currentThread();
+    CountDownLatch askedThrice = new CountDownLatch(3);
+    CountDownLatch both = new CountDownLatch(2);
+    BooleanSupplier counting =
+        () -> {
+          askedThrice.countDown();
+          return false;
+        };
+    ComputeThreads.Task<Boolean> hanging =
+        (index, stopped) -> {
+          meet(both);
+          return Optional.of(!Thread.currentThread().equals(caller) && opensSoon(askedThrice));
+        };
+
+    assertThat(threads.map(2, 2, counting, hanging)).contains(List.of(false, false));
+  }
+
+  private static boolean opensSoon(CountDownLatch latch) {
+    try {
+      return latch.await(300, MILLISECONDS);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test

@@ -169,6 +169,24 @@ class FoldTrainingTest implements TrainingListener {
   }
 
   @Test
+  void aTrainingThatIsStoppedOnFiveThreadsResumesOnOneWithTheSameBits() throws IOException {
+    stretch = 3;
+    TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1));
+    List<Object> expected = fingerprint(finish(job));
+    AtomicInteger asked = new AtomicInteger();
+
+    new ComputeThreads(5).install().close();
+    TrainingOutcome stopped =
+        train(job, () -> asked.incrementAndGet() > 10, FoldWorkers.only(learner(job)));
+    new ComputeThreads(1).install().close();
+    TrainingSnapshot state =
+        CheckpointFile.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
+            .state();
+
+    assertThat(fingerprint(finish(job.resumingFrom(state, List.of())))).isEqualTo(expected);
+  }
+
+  @Test
   void aCheckpointPredictsWithAllFolds() throws IOException {
     TrainingJob job = job(Map.of());
     TrainingOutcome.Finished finished = finish(job);

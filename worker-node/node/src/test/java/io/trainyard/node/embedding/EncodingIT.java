@@ -108,6 +108,25 @@ class EncodingIT {
   }
 
   @Test
+  void aFailureOnAnotherThreadEndsTheWorkWithItsCauseAndFreesTheJobs() throws IOException {
+    new ComputeThreads(5).install().close();
+    Thread owner = Thread.currentThread();
+    AtomicBoolean failed = new AtomicBoolean();
+    Runnable failing =
+        () -> {
+          if (!Thread.currentThread().equals(owner) && !failed.getAndSet(true)) {
+            throw new IllegalStateException("the encoder broke");
+          }
+          waitFor(failed::get);
+        };
+
+    assertThatThrownBy(() -> own("worker-1", failing)).hasMessageContaining("the encoder broke");
+
+    assertThat(own("worker-2", () -> {})).isNotEmpty();
+    assertComplete(pictures);
+  }
+
+  @Test
   void aWorkerLeavesOthersTheJobsBeyondItsThreads() throws IOException {
     new ComputeThreads(2).install().close();
     AtomicBoolean ownerWorks = new AtomicBoolean();
