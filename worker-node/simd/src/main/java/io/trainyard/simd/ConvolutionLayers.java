@@ -19,8 +19,11 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 final class ConvolutionLayers implements Layer {
   private static final int MOST_SHARES = 16;
 
-  /** Copying the gradient of a share takes about as long as a quarter of an item. */
-  private static final int FEWEST_ITEMS = 4;
+  /** A share is worth the copy of its gradient if it uses each parameter about so often. */
+  private static final int USES_OF_PARAMETER = 200;
+
+  /** Enough for a share, however small the pictures are. */
+  private static final int ENOUGH_ITEMS = 4;
 
   /** 128 MB for the gradients of all shares, and the stacks of as many threads. */
   private static final long NUMBERS_OF_SHARES = 32 << 20;
@@ -158,8 +161,14 @@ final class ConvolutionLayers implements Layer {
 
   private int shares(int count) {
     long fitting = NUMBERS_OF_SHARES / heapNumbers(1);
-    long wanted = Math.min(MOST_SHARES, count / FEWEST_ITEMS);
+    long wanted = Math.min(MOST_SHARES, count / fewestItems());
     return (int) Math.max(1, Math.min(fitting, wanted));
+  }
+
+  /** Four digits make a share, but one photo does. */
+  private int fewestItems() {
+    long uses = shapes.stream().mapToLong(s -> (long) s.windows() * s.parameters()).sum();
+    return (int) Math.min(ENOUGH_ITEMS, 1 + (long) USES_OF_PARAMETER * parameters() / uses);
   }
 
   private int firstParameter(int layer) {

@@ -1,6 +1,7 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
 import java.io.IOException;
@@ -55,13 +56,14 @@ public final class LoadedEncoder {
   }
 
   private float[][] takeTurn(Embedding embedding, List<ItemContent> items) throws IOException {
-    int count = Math.max(1, embedding.itemsPerJob() / TURNS_PER_JOB);
+    int ofOneThread = Math.max(1, embedding.itemsPerJob() / TURNS_PER_JOB);
     if (loaded == null || !loaded.embedding().equals(embedding)) {
       release();
       loaded = new Loaded(embedding, opener.open(embedding));
       // Two requests with different encoders would otherwise do little but load them.
-      count = embedding.itemsPerJob();
+      ofOneThread = embedding.itemsPerJob();
     }
+    int count = ofOneThread * ComputeThreads.shared().allowed();
     try {
       return loaded.embedder().embed(items.subList(0, Math.min(count, items.size())));
     } finally {

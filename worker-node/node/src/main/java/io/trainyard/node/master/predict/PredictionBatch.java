@@ -79,7 +79,9 @@ final class PredictionBatch implements ItemSink {
       throws IOException {
     waiting.add(new Waiting(name, cells, item));
     waitingBytes += bytes;
-    if (waitingBytes >= MAX_WAITING_BYTES || entries.size() + waiting.size() >= model.batchSize()) {
+    // The batch of a network for photos can be a single item.
+    int enough = Math.max(model.batchSize() - entries.size(), ComputeThreads.shared().limit());
+    if (waitingBytes >= MAX_WAITING_BYTES || waiting.size() >= enough) {
       prepareWaiting();
     }
   }
