@@ -28,8 +28,8 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
     return new ClusterThreads(Math.max(1, all), Math.max(1, free), average);
   }
 
-  /** A worker that names no threads counts as one thread of its own. */
-  private static String sharers(Heartbeat.OfWorker worker) {
+  /** The same for workers that share their threads. One that names none has one of its own. */
+  public static String sharers(Heartbeat.OfWorker worker) {
     return Optional.ofNullable(worker.computer())
         .filter(computer -> computer.threads() != null)
         .map(computer -> "computer " + computer.name())

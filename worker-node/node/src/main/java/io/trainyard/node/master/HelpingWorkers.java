@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -24,6 +25,7 @@ final class HelpingWorkers {
 
   private final MonotonicTimer timer;
   private final Map<String, Training> trainings = new HashMap<>();
+  private final Map<String, String> coresOfWorker = new HashMap<>();
 
   /** The workers that train an attempt, and since when it trains. */
   private record Training(int attempt, long since, Set<String> workers) {
@@ -38,6 +40,7 @@ final class HelpingWorkers {
 
   /** Heartbeats name the helpers only in this phase; they also stay during a validation. */
   void onHeartbeat(Heartbeat.OfWorker heartbeat) {
+    coresOfWorker.put(heartbeat.owner().workerId(), ClusterThreads.sharers(heartbeat));
     for (RunProgress run : heartbeat.runs()) {
       if (run.phase() == RunProgress.Phase.TRAINING) {
         List<WorkerSpeed> speeds = run.workers() == null ? List.of() : run.workers().speeds();
@@ -58,14 +61,19 @@ final class HelpingWorkers {
   boolean mayHelp(String workerId, RunRegistry registry) {
     return registry.dispatched().stream()
         .flatMap(runId -> registry.find(runId).stream())
-        .anyMatch(run -> isOpenToHelp(run) && mayHelp(workerId, run));
+        .anyMatch(run -> isOpenTo(workerId, run) && mayHelp(workerId, run));
   }
 
-  private static boolean isOpenToHelp(Run run) {
+  private boolean isOpenTo(String workerId, Run run) {
     Integer workers = run.spec().workers();
     return run.submission().trial() == null
-        && run.phase() instanceof RunPhase.Owned
-        && (workers == null || workers > 1);
+        && run.phase() instanceof RunPhase.Owned owned
+        && (workers == null ? !shareCores(workerId, owned.owner().workerId()) : workers > 1);
+  }
+
+  private boolean shareCores(String worker, String other) {
+    String cores = coresOfWorker.get(worker);
+    return cores != null && cores.equals(coresOfWorker.get(other));
   }
 
   private boolean mayHelp(String workerId, Run run) {

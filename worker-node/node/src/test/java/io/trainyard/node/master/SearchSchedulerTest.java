@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -128,6 +129,21 @@ class SearchSchedulerTest {
     assertThat(trials()).isEmpty();
 
     training("a", "worker-1");
+    core.tick();
+
+    assertThat(trials()).hasSize(1);
+  }
+
+  @Test
+  void startsATrialBesideAUsersRunOnTheSameCores() {
+    Computer laptop = new Computer("laptop", 8, 1L << 33, null, 8);
+    scenario.submitted(SearchScenario.spec(SearchMethod.RANDOM, 5));
+    journal.scenario.running("a", one);
+    core.onHeartbeat(TestHeartbeat.of(one).busy().build().on(laptop), Instant.EPOCH);
+    core.onHeartbeat(
+        TestHeartbeat.of(two).appliedTo(journal.registry().offset()).build().on(laptop),
+        Instant.EPOCH);
+
     core.tick();
 
     assertThat(trials()).hasSize(1);
