@@ -107,6 +107,7 @@ public final class JoinCommand implements Callable<Integer> {
     SupervisorOptions wanted = SupervisorOptions.of(home, topology, ports).withThreads(limit);
     LocalClusterStatus ready =
         new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
+    UpCommand.rejectOtherThreads(threads, ready);
     new LocalClusterStatusPrinter(console).print(ready, false);
     return ExitCode.OK;
   }

@@ -141,6 +141,11 @@ public final class UpCommand implements Callable<Integer> {
               + running.workers()
               + ". Change it with `trainyard worker`, or stop the cluster with `trainyard down`.");
     }
+    rejectOtherThreads(threads, running);
+  }
+
+  /** The limit of running nodes cannot change. */
+  public static void rejectOtherThreads(@Nullable Integer threads, LocalClusterStatus running) {
     if (threads != null && !threads.equals(running.threads())) {
       throw new LocalClusterException(
           "The local cluster is running with a different number of threads"
