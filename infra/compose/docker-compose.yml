@@ -39,10 +39,14 @@ x-node-environment: &node-environment
   TRAINYARD_MASTER_URLS: http://master:5000
   TRAINYARD_HOME: /var/lib/trainyard
   TRAINYARD_TOKEN_FILE: /run/trainyard/token
+  # All containers compute on the same cores.
+  TRAINYARD_THREADS_FILE: /var/lib/trainyard-threads/threads
+  TRAINYARD_COMPUTER: containers
   # Optional settings of the user. Empty values count as not set.
   TRAINYARD_MNIST_MIRRORS: ${TRAINYARD_MNIST_MIRRORS:-}
   TRAINYARD_WORKER_HELD_BYTES: ${TRAINYARD_WORKER_HELD_BYTES:-}
   TRAINYARD_WORKER_WINDOW_CHUNKS: ${TRAINYARD_WORKER_WINDOW_CHUNKS:-}
+  TRAINYARD_THREADS: ${TRAINYARD_THREADS:-}
   NODE_JAVA_OPTS: ${NODE_JAVA_OPTS:-}
 
 x-worker: &worker
@@ -285,6 +289,7 @@ services:
       no_proxy:
     volumes:
       - master:/var/lib/trainyard
+      - threads:/var/lib/trainyard-threads
       - node-secrets:/run/trainyard:ro
       - ${TRAINYARD_MNIST_DIR:-./mnist}:/mnist:ro
       # Compose needs a default that exists.
@@ -310,6 +315,7 @@ services:
       TRAINYARD_HTTP_ADVERTISED_URL: http://127.0.0.1:${WORKER_1_PORT:-8000}
     volumes:
       - worker-1:/var/lib/trainyard
+      - threads:/var/lib/trainyard-threads
       - node-secrets:/run/trainyard:ro
 
   worker-2:
@@ -324,6 +330,7 @@ services:
       TRAINYARD_HTTP_ADVERTISED_URL: http://127.0.0.1:${WORKER_2_PORT:-9001}
     volumes:
       - worker-2:/var/lib/trainyard
+      - threads:/var/lib/trainyard-threads
       - node-secrets:/run/trainyard:ro
 
   # More workers: docker-compose --profile more up --detach --scale worker=N
@@ -334,7 +341,7 @@ services:
       <<: *node-environment
       TRAINYARD_HTTP_PORT: "8000"
       TRAINYARD_HTTP_ALLOWED_HOSTS: worker
-    volumes: ["node-secrets:/run/trainyard:ro"]
+    volumes: ["threads:/var/lib/trainyard-threads", "node-secrets:/run/trainyard:ro"]
 
   kafdrop:
     <<: *service
@@ -535,5 +542,6 @@ volumes:
   master:
   worker-1:
   worker-2:
+  threads:
   prometheus:
   grafana:

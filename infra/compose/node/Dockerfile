@@ -32,8 +32,8 @@ FROM ${JRE_IMAGE}
 RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples && rm -rf /var/lib/apt/lists/* && \
     groupadd --gid 10001 trainyard && \
     useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/trainyard --shell /usr/sbin/nologin trainyard && \
-    mkdir -p /var/lib/trainyard /opt/trainyard/natives /run/trainyard && \
-    chown 10001:10001 /var/lib/trainyard /opt/trainyard/natives /run/trainyard
+    mkdir -p /var/lib/trainyard /var/lib/trainyard-threads /opt/trainyard/natives /run/trainyard && \
+    chown 10001:10001 /var/lib/trainyard /var/lib/trainyard-threads /opt/trainyard/natives /run/trainyard
 COPY --from=build /app/lib /opt/trainyard/lib/
 COPY infra/compose/node/*.sh /opt/trainyard/bin/
 RUN chmod 0755 /opt/trainyard/bin/*.sh

@@ -10,8 +10,8 @@ for word in "$@"; do
   previous=$word
 done
 
-# Native libraries read these variables when the process starts. The maths library gets one thread in each worker,
-# because a second worker makes better use of a second core.
+# Native libraries read these variables when the process starts. The maths library starts no threads of its own,
+# because a node divides the work among its threads itself.
 export OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1
 if cpu=$(grep -m 1 '^flags' /proc/cpuinfo); then
   case "$cpu " in
@@ -63,7 +63,11 @@ flags=(
 if [ "$role" = master ]; then
   flags+=(-Djava.awt.headless=true -Xms96m -Xmx384m -Dorg.bytedeco.javacpp.maxbytes=512m)
 else
-  flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m -Xmx640m -Dorg.bytedeco.javacpp.maxbytes=1536m)
+  # The limit of the heap grows with the threads, up to the 16 for which the container has memory.
+  threads=${TRAINYARD_THREADS:-$(nproc --all)}
+  [[ $threads =~ ^[1-9][0-9]{0,3}$ ]] || threads=2 # the node refuses it with a message
+  heap=$((640 + 28 * ((threads < 2 ? 2 : threads > 16 ? 16 : threads) - 2)))
+  flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m "-Xmx${heap}m" -Dorg.bytedeco.javacpp.maxbytes=1536m)
 fi
 
 # shellcheck disable=SC2086 # may hold several flags

@@ -43,7 +43,7 @@ spec:
             httpGet: {path: /health, port: http}
             timeoutSeconds: 5
             failureThreshold: 60
-          # A worker trains with one thread. There is no limit for the processor: it would only slow down the training.
+          # A worker uses the cores of its host, up to the 16 that fit into its memory. A limit for the processor would lower that number.
           resources:
             requests: {cpu: "1", memory: 3Gi}
             limits: {memory: 3Gi}

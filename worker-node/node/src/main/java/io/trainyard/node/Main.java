@@ -102,7 +102,7 @@ public final class Main {
   }
 
   private static ComputeThreads computeThreads(NodeConfig config) {
-    int limit = config.threads().orElseGet(Runtime.getRuntime()::availableProcessors);
+    int limit = config.threads().orElseGet(DefaultThreads::ofThisProcess);
     Optional<Path> file = config.threadsFile();
     if (file.isPresent()) {
       try {

@@ -22,7 +22,10 @@ class ContainerFlagsTest {
   void theScriptHasEveryFlagOfMasterAndWorker() {
     Path natives = Path.of("$natives");
 
-    assertThat(tuning.workerFlags(natives, new ThreadLimit(2))).allMatch(this::isInScript);
+    assertThat(tuning.workerFlags(natives, new ThreadLimit(3)))
+        .contains("-Xmx" + (640 + 28) + "m")
+        .allMatch(flag -> flag.startsWith("-Xmx") || isInScript(flag));
+    assertThat(script).contains("heap=$((640 + 28 * ");
     assertThat(tuning.masterFlags(natives)).allMatch(this::isInScript);
   }
 

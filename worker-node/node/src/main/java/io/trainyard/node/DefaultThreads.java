@@ -1,0 +1,25 @@
+package io.trainyard.node;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
+/** How many threads a node uses unless it is told. A container can have many cores and 3 GB. */
+final class DefaultThreads {
+  private static final long BYTES_OF_NODE = 1400L << 20;
+
+  /** While it encodes. */
+  private static final long BYTES_OF_THREAD = 100L << 20;
+
+  private DefaultThreads() {}
+
+  /** Both figures of the JVM honour the limits of a container. */
+  static int ofThisProcess() {
+    return of(
+        Runtime.getRuntime().availableProcessors(),
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+  }
+
+  static int of(int cores, long memoryBytes) {
+    return (int) Math.min(cores, Math.max(2, (memoryBytes - BYTES_OF_NODE) / BYTES_OF_THREAD));
+  }
+}
