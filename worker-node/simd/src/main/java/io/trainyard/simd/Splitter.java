@@ -42,7 +42,8 @@ final class Splitter {
       range.compute(0, length);
       return;
     }
-    int pieces = (int) Math.min(worthwhile, (long) PIECES_PER_THREAD * free);
+    // Two threads seldom differ in speed, and four pieces of whole tiles are less even than two.
+    int pieces = (int) Math.min(worthwhile, free == 2 ? 2 : (long) PIECES_PER_THREAD * free);
     threads.forEach(
         pieces,
         i ->

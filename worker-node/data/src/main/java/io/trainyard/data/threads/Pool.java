@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pool {
   private static final long BUSY_NANOS = 20_000;
-  private static final long SPIN_NANOS = 400_000;
+  private static final long SPIN_NANOS = 2_000_000;
 
   /** Further threads could spin only in place of one that works. */
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
