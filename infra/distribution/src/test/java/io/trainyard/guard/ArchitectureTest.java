@@ -192,13 +192,7 @@ class ArchitectureTest {
   @ArchTest
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
-        .containsExactly(
-            "DataKinds",
-            "KindDefaults",
-            "KindViews",
-            "ModelInputs",
-            "ModelKinds",
-            "PicturePreparationFinder");
+        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelInputs", "ModelKinds");
   }
 
   /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */

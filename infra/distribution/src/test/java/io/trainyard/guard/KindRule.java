@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.ReferencedClassObject;
+import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import java.io.IOException;
@@ -48,6 +49,8 @@ final class KindRule {
   private static List<String> filesOutsideTheKinds(JavaClasses all, Predicate<JavaClass> wanted) {
     return all.stream()
         .filter(type -> !PACKAGE_OF_A_KIND.matcher(type.getPackageName()).matches())
+        // It belongs to the pictures, but is released and so cannot move to their package.
+        .filter(type -> !type.isEquivalentTo(PicturePreparationFinder.class))
         .filter(wanted)
         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
         .distinct()
