@@ -161,6 +161,8 @@ public final class TestCluster implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
     command.addAll(List.of(arguments));
     Map<String, String> environment = new HashMap<>(settings);
+    // With more, a worker leaves helpers no folds, and tests would differ between computers.
+    environment.putIfAbsent("TRAINYARD_THREADS", "2");
     environment.put("TRAINYARD_HOME", home.toString());
     environment.put("NO_COLOR", "1");
     return ShellCommand.run(ROOT, environment, command);

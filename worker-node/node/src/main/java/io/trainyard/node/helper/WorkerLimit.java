@@ -28,7 +28,7 @@ public record WorkerLimit(int most, boolean fixed) {
   /**
    * Returns the limit for a training.
    *
-   * @param wanted the submitted number of workers; null for all free ones
+   * @param wanted the submitted number of workers; null for as many as offer their help
    */
   public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.

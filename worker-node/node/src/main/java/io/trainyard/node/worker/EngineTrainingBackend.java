@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Trains with the engine on a single thread, so one run at a time. */
+/** Trains with the engine, one run at a time. */
 public final class EngineTrainingBackend implements TrainingBackend, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingBackend.class);
 
