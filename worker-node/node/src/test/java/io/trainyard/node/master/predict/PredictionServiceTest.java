@@ -1,6 +1,5 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.model.ItemPrediction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import io.trainyard.contract.journal.JournalEvent.ModelLabelled;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
