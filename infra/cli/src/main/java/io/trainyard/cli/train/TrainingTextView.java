@@ -84,7 +84,10 @@ final class TrainingTextView implements TrainingView {
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
                 parent == null ? "" : ", " + ParentRunText.of(parent)));
-    state(run.state(), reasonOf(run), 0);
+    // The live stream starts with the submission, so it would seem to queue the run again.
+    if (run.state() != RunState.STARTING) {
+      state(run.state(), reasonOf(run), 0);
+    }
   }
 
   @Override
