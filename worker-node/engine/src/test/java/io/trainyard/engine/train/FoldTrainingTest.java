@@ -1,31 +1,29 @@
 package io.trainyard.engine.train;
 
+import static io.trainyard.engine.train.FoldContents.file;
+import static io.trainyard.engine.train.FoldContents.fingerprint;
+import static io.trainyard.engine.train.FoldContents.hashes;
+import static io.trainyard.engine.train.FoldContents.item;
+import static io.trainyard.engine.train.FoldContents.numbersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.InMemorySplitData;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.checkpoint.CheckpointFile;
-import io.trainyard.engine.checkpoint.TrainingCheckpoint;
-import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,9 +173,13 @@ class FoldTrainingTest implements TrainingListener {
     List<Object> expected = fingerprint(finish(job));
     AtomicInteger asked = new AtomicInteger();
 
+    copies.clear();
     new ComputeThreads(5).install().close();
     TrainingOutcome stopped =
-        train(job, () -> asked.incrementAndGet() > 10, FoldWorkers.only(learner(job)));
+        train(
+            job,
+            () -> !copies.isEmpty() && asked.incrementAndGet() > 2,
+            FoldWorkers.only(learner(job)));
     new ComputeThreads(1).install().close();
     TrainingSnapshot state =
         CheckpointFile.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
@@ -356,55 +358,6 @@ class FoldTrainingTest implements TrainingListener {
       throws IOException {
     return new Trainer(System::nanoTime)
         .trainFolds(job, this, stop, steering, learner(job), workers);
-  }
-
-  private static List<Object> fingerprint(TrainingOutcome.Finished finished) {
-    return List.of(
-        hashes(finished.networks()),
-        finished.heldOut().stream().map(answer -> Arrays.toString(answer.answer())).toList(),
-        finished.best(),
-        finished.validation(),
-        finished.trainLoss());
-  }
-
-  private static List<String> hashes(List<Network> networks) {
-    return networks.stream().map(Network::parameterHash).toList();
-  }
-
-  private static Batch item(SplitData split, long index, Network network) throws IOException {
-    Batch batch = network.newBatch(1);
-    try (ItemStream items = split.inOrder()) {
-      items.skip(index);
-      items.next(batch);
-    }
-    return batch;
-  }
-
-  private static List<String> numbersOf(SplitData split, Network network) throws IOException {
-    List<String> items = new ArrayList<>();
-    for (int i = 0; i < split.items(); i++) {
-      items.add(Arrays.toString(item(split, i, network).features()));
-    }
-    return items;
-  }
-
-  private static byte[] file(TrainingJob job, TrainingSnapshot state) throws IOException {
-    ModelProvenance submitted =
-        new ModelProvenance(
-            ModelType.MLP,
-            "d",
-            true,
-            List.of(12),
-            3,
-            List.of("a", "b", "c"),
-            job.hyperparameters(),
-            0,
-            0,
-            SoftwareVersions.current(),
-            null);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    CheckpointFile.write(TrainingCheckpoint.of("run", 1, submitted, state), bytes);
-    return bytes.toByteArray();
   }
 
   @Override
