@@ -82,8 +82,7 @@ routes:
       learned from; a missing value is filled as in the training. For a model of pictures, `item`
       contains the numbers from 0 to 255 row by row, as one list or as nested lists; a picture is
       converted to the size and colours of the model's items. If the run still trains, its newest
-      checkpoint makes the prediction. The node makes one prediction at a time; if too many requests
-      wait, it answers BUSY.
+      checkpoint makes the prediction. If too many requests wait, the node answers BUSY.
       {{> model-reference}}
     query:
       {{> item-parameters}}
