@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,7 +91,8 @@ public final class Main {
     } catch (WebServerStartException | TrainyardException e) {
       LOG.error("The node cannot start: {}", e.getMessage());
       return FAILED;
-    } catch (CompletionException e) {
+    } catch (RuntimeException e) {
+      // Uncaught, it would leave a process that its other threads keep alive.
       LOG.error("The node cannot start: {}", e.getMessage(), e);
       return FAILED;
     }

@@ -104,11 +104,11 @@ final class JsonSchemas {
       oneOf.add(ref);
       mapping.put(alternative.name(), ref.get("$ref").textValue());
       ObjectNode named = Objects.requireNonNull(components.get(nameOf(alternative.value())));
-      ((ObjectNode) named.get("properties"))
+      named.withObjectProperty("properties")
           .putObject(info.property())
           .put("type", "string")
           .put("const", alternative.name());
-      ((ArrayNode) named.get("required")).insert(0, info.property());
+      named.withArrayProperty("required").insert(0, info.property());
     }
     return schema;
   }
