@@ -88,7 +88,7 @@ final class RowField {
   /** The words to choose from; empty for a text field. */
   private static List<String> words(InputColumn input) {
     if (input instanceof InputColumn.CategoryInput category) {
-      return category.values();
+      return category.words();
     }
     boolean opposites =
         input instanceof InputColumn.NumberInput number

@@ -1,8 +1,12 @@
 package io.trainyard.contract.dataset;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A column of a table that a network learns from. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -26,8 +30,12 @@ public sealed interface InputColumn {
   /** A feature for each of these numbers. */
   List<Feature> features();
 
+  /** Whether the network can tell an empty cell from every value. */
+  boolean learnsFromGaps();
+
   /**
-   * A column that gives one number, standardised as {@code (value - mean) / deviation}.
+   * A column that gives a number, standardised as {@code (value - mean) / deviation}, and then
+   * those that are derived from it.
    *
    * @param syntax how its cells are written
    * @param fill the number for an empty cell: the median of the training split
@@ -41,20 +49,43 @@ public sealed interface InputColumn {
       double mean,
       double deviation,
       List<String> gaps,
-      String example)
+      String example,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<DerivedInput> derived)
       implements InputColumn {
     public NumberInput {
       gaps = List.copyOf(gaps);
+      derived = List.copyOf(derived);
+    }
+
+    /** Creates a column that gives only its own number. */
+    public NumberInput(
+        String name,
+        NumericColumnFormat syntax,
+        double fill,
+        double mean,
+        double deviation,
+        List<String> gaps,
+        String example) {
+      this(name, syntax, fill, mean, deviation, gaps, example, List.of());
     }
 
     @Override
     public int size() {
-      return 1;
+      return 1 + derived.size();
+    }
+
+    @Override
+    public boolean learnsFromGaps() {
+      return derived.contains(DerivedInput.GAP);
     }
 
     @Override
     public List<Feature> features() {
-      return List.of(new Feature(name, mean, deviation));
+      return Stream.concat(
+              Stream.of(new Feature(name, mean, deviation)),
+              derived.stream().map(input -> input.feature(name)))
+          .toList();
     }
   }
 
@@ -63,7 +94,8 @@ public sealed interface InputColumn {
    * for the others. A value that is not listed gives only zeros.
    *
    * @param values the values that have a number of their own, in the order of these numbers
-   * @param fill the value for an empty cell: the most frequent one
+   * @param fill the value for an empty cell: the most frequent one, or an empty text if gaps are a
+   *     value of their own
    */
   record CategoryInput(
       String name, List<String> values, String fill, List<String> gaps, String example)
@@ -79,8 +111,24 @@ public sealed interface InputColumn {
     }
 
     @Override
+    public boolean learnsFromGaps() {
+      return fill.isEmpty();
+    }
+
+    @Override
     public List<Feature> features() {
-      return values.stream().map(value -> new Feature(name + "=" + value, 0, 1)).toList();
+      return values.stream().map(this::feature).toList();
+    }
+
+    private Feature feature(String value) {
+      return value.isEmpty()
+          ? DerivedInput.GAP.feature(name)
+          : new Feature(name + "=" + value, 0, 1);
+    }
+
+    /** The values without the gap. */
+    public List<String> words() {
+      return values.stream().filter(value -> !value.isEmpty()).toList();
     }
   }
 }

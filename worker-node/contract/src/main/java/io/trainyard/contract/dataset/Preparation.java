@@ -39,6 +39,11 @@ public sealed interface Preparation
   /** Null if the label is a class. */
   @Nullable NumberLabel numberLabel();
 
+  /** Whether it has {@link DerivedInput}s, which version 0.2.0 would drop. */
+  default boolean derivesInputs() {
+    return false;
+  }
+
   /** What a folder stands for when a model is asked about it. */
   enum FolderUse {
     /** Each file in it is an item. */

@@ -106,6 +106,12 @@ public record TablePreparation(
   }
 
   @Override
+  public boolean derivesInputs() {
+    return inputs.stream()
+        .anyMatch(input -> input instanceof InputColumn.NumberInput && input.size() > 1);
+  }
+
+  @Override
   public FolderUse folderUse() {
     return hasOnlyOneText() ? FolderUse.ITEM_FILES : FolderUse.NONE;
   }

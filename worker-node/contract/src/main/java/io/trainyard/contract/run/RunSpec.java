@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     computers
  * @param choice why the master has chosen the model type; null if the request named it
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
+ * @param derivedInputs true if the dataset had such inputs at the submission, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -24,9 +25,23 @@ public record RunSpec(
     List<String> tags,
     @Nullable Integer workers,
     @Nullable ModelChoice choice,
-    @Nullable LabelKind predict) {
+    @Nullable LabelKind predict,
+    @Nullable Boolean derivedInputs) {
   public RunSpec {
     tags = List.copyOf(tags);
+  }
+
+  /** The settings of a run on a dataset without derived inputs. */
+  public RunSpec(
+      ModelType model,
+      String dataset,
+      Hyperparameters hyperparameters,
+      @Nullable String name,
+      List<String> tags,
+      @Nullable Integer workers,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict) {
+    this(model, dataset, hyperparameters, name, tags, workers, choice, predict, null);
   }
 
   /** The settings of a run whose request named the model type. */
@@ -52,12 +67,14 @@ public record RunSpec(
 
   /** A copy with this name. */
   public RunSpec withName(String newName) {
-    return new RunSpec(model, dataset, hyperparameters, newName, tags, workers, choice, predict);
+    return new RunSpec(
+        model, dataset, hyperparameters, newName, tags, workers, choice, predict, derivedInputs);
   }
 
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
-    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, why, predict);
+    return new RunSpec(
+        model, dataset, hyperparameters, name, tags, workers, why, predict, derivedInputs);
   }
 
   /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
@@ -72,6 +89,12 @@ public record RunSpec(
 
   /** A copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
-    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, choice, kind);
+    return new RunSpec(
+        model, dataset, hyperparameters, name, tags, workers, choice, kind, derivedInputs);
+  }
+
+  /** A copy that records whether the dataset has derived inputs. */
+  public RunSpec withDerivedInputs(@Nullable Boolean has) {
+    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, choice, predict, has);
   }
 }

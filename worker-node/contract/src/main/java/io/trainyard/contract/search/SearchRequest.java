@@ -127,7 +127,8 @@ public record SearchRequest(
         spec.tags(),
         spec.workers() == null ? 1 : spec.workers(),
         spec.choice(),
-        spec.predict());
+        spec.predict(),
+        spec.derivedInputs());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

@@ -97,7 +97,8 @@ public final class TrialSettingsGenerator {
             additional)
         .toSpec(common.model())
         .derivedFrom(common)
-        .withPredict(common.predict());
+        .withPredict(common.predict())
+        .withDerivedInputs(common.derivedInputs());
   }
 
   private static @Nullable String nameOf(@Nullable String search, int number) {

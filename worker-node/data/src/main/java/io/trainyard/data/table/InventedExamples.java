@@ -48,6 +48,11 @@ public final class InventedExamples {
     return Double.isNaN(invented) ? column.fill() : invented;
   }
 
+  /** The most frequent word. */
+  public static String valueOf(CategoryInput column) {
+    return column.learnsFromGaps() ? column.values().get(0) : column.fill();
+  }
+
   private static TextColumn of(TextColumn text) {
     String example = TextSlots.cut(TEXT, text.bytes()).strip();
     return new TextColumn(text.name(), example, text.english(), text.bytes(), text.meanBytes());
@@ -56,7 +61,7 @@ public final class InventedExamples {
   private static InputColumn of(InputColumn input) {
     if (input instanceof CategoryInput words) {
       return new CategoryInput(
-          words.name(), words.values(), words.fill(), words.gaps(), words.fill());
+          words.name(), words.values(), words.fill(), words.gaps(), valueOf(words));
     }
     NumberInput number = (NumberInput) input;
     return new NumberInput(
@@ -66,7 +71,8 @@ public final class InventedExamples {
         number.mean(),
         number.deviation(),
         number.gaps(),
-        Double.isFinite(number.fill()) ? cell(number) : "");
+        Double.isFinite(number.fill()) ? cell(number) : "",
+        number.derived());
   }
 
   private static String cell(NumberInput column) {

@@ -64,7 +64,8 @@ final class PredictionRowNotes {
 
   /** Notes a gap, unless another note about its column says already that it was filled. */
   void addFilled(InputColumn input) {
-    if (!missing.containsKey(input.name()) && !unknown.containsKey(input.name())) {
+    boolean noted = missing.containsKey(input.name()) || unknown.containsKey(input.name());
+    if (!noted && !input.learnsFromGaps()) {
       add(filled, input, "");
     }
   }
@@ -183,6 +184,9 @@ final class PredictionRowNotes {
   }
 
   private static String fill(InputColumn input) {
+    if (input.learnsFromGaps()) {
+      return "an empty cell";
+    }
     return input instanceof NumberInput number
         ? ValueText.of(number.fill(), number.syntax())
         : ((CategoryInput) input).fill();

@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -55,6 +56,11 @@ final class RowPreparer {
         // The mean is subtracted before the number loses precision.
         double standardised = (value - number.mean()) / number.deviation();
         item[at] = (float) Math.max(-FARTHEST, Math.min(FARTHEST, standardised));
+        for (int k = 0; k < number.derived().size(); k++) {
+          DerivedInput derived = number.derived().get(k);
+          item[at + 1 + k] =
+              derived.standardised(DerivedValues.of(derived, value, Double.isNaN(values[i])));
+        }
       } else if (value >= 0) {
         item[at + (int) value] = 1;
       }

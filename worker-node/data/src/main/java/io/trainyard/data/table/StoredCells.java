@@ -1,6 +1,7 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.NumericColumnFormat;
@@ -42,7 +43,10 @@ final class StoredCells {
   /** A word that had no number of its own is lost, and shown as an empty cell. */
   private static String cell(InputColumn input, float[] numbers, int at) {
     if (input instanceof InputColumn.NumberInput number) {
-      return text(original(number.features().get(0), numbers[at]), number.syntax());
+      int flag = number.derived().indexOf(DerivedInput.GAP);
+      return flag >= 0 && numbers[at + 1 + flag] > 0
+          ? ""
+          : text(original(number.features().get(0), numbers[at]), number.syntax());
     }
     List<String> values = ((InputColumn.CategoryInput) input).values();
     return IntStream.range(0, values.size())

@@ -72,7 +72,7 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
 
   @Override
   public boolean fitsExportFormat2() {
-    return true;
+    return !table.derivesInputs();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  * (Technometrics 4(3), 1962).
  */
 final class TrainingStatistics {
-  /** More values of a category count as one other value. */
-  private static final int MAX_CATEGORY_VALUES = 100;
+  /** A wider table could become too wide for a network, so its columns get no further inputs. */
+  private static final int MOST_COLUMNS_TO_EXTEND = 2000;
 
   /** The numbers of all columns together that are kept to find the medians. */
   private static final int SAMPLED_NUMBERS = 1_000_000;
@@ -35,6 +35,8 @@ final class TrainingStatistics {
   private final long[] counts;
   private final long[][] wordCounts;
   private final double[][] samples;
+  private final VaryingParts[] dates;
+  private final CategoryValues categories;
   private final long sampleStep;
   private long rows;
 
@@ -48,13 +50,19 @@ final class TrainingStatistics {
     this.wordCounts = new long[size][];
     this.samples = new double[size][];
     this.sampleStep = Math.max(1, (trainingRows + sampled - 1) / sampled);
+    this.dates = new VaryingParts[size];
     for (int i = 0; i < size; i++) {
-      if (columns.get(i).syntax() == null) {
+      NumericColumnFormat syntax = columns.get(i).syntax();
+      if (syntax == null) {
         wordCounts[i] = new long[columns.get(i).words().names().size()];
       } else {
         samples[i] = new double[sampled];
+        dates[i] = new VaryingParts(syntax);
       }
     }
+    long large =
+        Arrays.stream(wordCounts).filter(n -> n != null && n.length > CategoryValues.USUAL).count();
+    this.categories = CategoryValues.of(trainingRows, large);
   }
 
   /**
@@ -89,6 +97,7 @@ final class TrainingStatistics {
     int place = (int) (rows / sampleStep);
     for (int i = 0; i < means.length; i++) {
       double value = row.getDouble();
+      counts[i] += Double.isNaN(value) ? 0 : 1;
       if (wordCounts[i] != null) {
         if (value >= 0) {
           wordCounts[i][(int) value]++;
@@ -99,7 +108,7 @@ final class TrainingStatistics {
         samples[i][place] = value;
       }
       if (!Double.isNaN(value)) {
-        counts[i]++;
+        dates[i].add(value);
         double off = value - means[i];
         means[i] += off / counts[i];
         squares[i] += off * (value - means[i]);
@@ -112,8 +121,13 @@ final class TrainingStatistics {
     TableColumn column = columns.get(i);
     NumericColumnFormat syntax = column.syntax();
     if (syntax == null) {
-      List<String> values = frequentWords(column.words().names(), wordCounts[i]);
-      return new CategoryInput(column.name(), values, values.get(0), List.of(), example);
+      List<String> values =
+          new ArrayList<>(categories.choose(column.words().names(), wordCounts[i]));
+      if (learnsFromGaps(i)) {
+        values.add("");
+      }
+      String fill = learnsFromGaps(i) ? "" : values.get(0);
+      return new CategoryInput(column.name(), values, fill, List.of(), example);
     }
     double deviation = counts[i] == 0 ? 0 : Math.sqrt(squares[i] / counts[i]);
     return new NumberInput(
@@ -123,18 +137,23 @@ final class TrainingStatistics {
         means[i],
         deviation > 0 ? deviation : 1,
         column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
-        example);
+        example,
+        derived(i));
   }
 
-  private static List<String> frequentWords(List<String> words, long[] counts) {
-    List<String> known = new ArrayList<>();
-    IntStream.range(0, counts.length)
-        .filter(word -> counts[word] > 0)
-        .boxed()
-        .sorted(Comparator.comparingLong(word -> -counts[word]))
-        .limit(MAX_CATEGORY_VALUES)
-        .forEach(word -> known.add(words.get(word)));
-    return known.isEmpty() ? words.subList(0, 1) : known;
+  private boolean learnsFromGaps(int i) {
+    return rows - counts[i] >= TableColumn.FEWEST_GAPS && columns.size() <= MOST_COLUMNS_TO_EXTEND;
+  }
+
+  private List<DerivedInput> derived(int i) {
+    List<DerivedInput> derived = new ArrayList<>();
+    if (learnsFromGaps(i)) {
+      derived.add(DerivedInput.GAP);
+    }
+    if (columns.size() <= MOST_COLUMNS_TO_EXTEND) {
+      derived.addAll(dates[i].parts());
+    }
+    return derived;
   }
 
   private double median(int i) {

@@ -102,9 +102,10 @@ class ColumnUseTest {
       assertThat(table.features())
           .extracting(Feature::name)
           .startsWith("size", "colour=red")
-          .containsExactlyInAnyOrder("size", "colour=red", "colour=green", "colour=blue");
-      assertThat(TableFixture.item(table, 0)).endsWith(1, 0, 0);
-      assertThat(TableFixture.item(table, 4)).as("a gap is the most frequent").endsWith(1, 0, 0);
+          .containsExactlyInAnyOrder(
+              "size", "colour=red", "colour=green", "colour=blue", "colour (empty)");
+      assertThat(TableFixture.item(table, 0)).endsWith(1, 0, 0, 0);
+      assertThat(TableFixture.item(table, 4)).as("a gap is a value").endsWith(0, 0, 0, 1);
       assertThat(table.columns()).containsExactly("size", "colour");
       assertThat(TableFixture.column(table, "colour").gaps()).isEqualTo(12);
     }

@@ -10,6 +10,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -79,13 +80,15 @@ class PredictionRowPreparerTest {
       try (ParsedDataset table = tables.read(file, Optional.empty())) {
         assertThat(table.training().items()).as("seed %d", seed).isEqualTo(written.values.size());
         assertThat(table.columns()).containsExactly("length", "Preis in €", "colour");
+        int price = preparation(table).inputs().get(0).size();
         for (int row = 0; row < written.values.size(); row++) {
           Object[] known = written.values.get(row);
           if (known[0] != null) {
             assertThat(TableFixture.value(table, row, 0))
                 .isCloseTo((double) known[0], within(0.001));
           }
-          assertThat(TableFixture.value(table, row, 1)).isCloseTo((double) known[1], within(0.1));
+          assertThat(TableFixture.value(table, row, price))
+              .isCloseTo((double) known[1], within(0.1));
           assertThat(table.balance().names().get(table.training().label(row))).isEqualTo(known[3]);
         }
         assertSameNumbers(table, file, folder);
@@ -129,7 +132,7 @@ class PredictionRowPreparerTest {
       float[] item = preparer.encode(row).numbers();
       preparer.encode(Map.of("day", "5.3.2026", "size", "big", "wild", "", "colour", "violet"));
 
-      assertThat(List.of(item[2], item[3], item[4])).containsOnly(0f);
+      assertThat(Arrays.copyOfRange(item, item.length - 4, item.length - 1)).containsOnly(0f);
       assertThat(preparer.notes())
           .containsExactly(
               "There is no column size; 4.5 is used instead.",

@@ -7,6 +7,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.table.cell.ValueText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -44,9 +45,13 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     float[] values = new float[inputs.size()];
     int at = 0;
     for (int column = 0; column < values.length; column++) {
-      for (int end = at + inputs.get(column).size(); at < end; at++) {
-        values[column] += item[at];
+      InputColumn input = inputs.get(column);
+      // Derived inputs cannot leave their range.
+      int counted = input instanceof NumberInput ? 1 : input.size();
+      for (int i = 0; i < counted; i++) {
+        values[column] += item[at + i];
       }
+      at += input.size();
     }
     return values;
   }
@@ -128,11 +133,14 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
       boolean number = input instanceof NumberInput;
       boolean closed = !number && lowest[column] > 0;
       closedColumns += closed ? 1 : 0;
-      for (int end = at + input.size(); at < end; at++) {
-        floors[at] = number ? floor(column) : 0;
-        ceilings[at] = number ? ceiling(column) : 1;
-        ofClosedColumn[at] = closed ? 1 : 0;
+      Arrays.fill(floors, at, at + input.size(), -Float.MAX_VALUE);
+      Arrays.fill(ceilings, at, at + input.size(), Float.MAX_VALUE);
+      Arrays.fill(ofClosedColumn, at, at + input.size(), closed ? 1 : 0);
+      if (number) {
+        floors[at] = floor(column);
+        ceilings[at] = ceiling(column);
       }
+      at += input.size();
     }
     String cells = math.pick(items, LongStream.range(0, size).toArray());
     String beyond =

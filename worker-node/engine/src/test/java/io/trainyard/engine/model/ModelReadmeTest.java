@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
@@ -73,16 +74,24 @@ class ModelReadmeTest {
     TablePreparation preparation =
         new TablePreparation(
             List.of(
-                new CategoryInput("sex", List.of("male", "female"), "male", List.of(), "male"),
+                new CategoryInput("sex", List.of("male", "female", ""), "", List.of(), "male"),
                 number("age", NumericColumnFormat.DECIMAL_POINT, 28, 30, 14),
                 number("fare", NumericColumnFormat.DECIMAL_COMMA, 7, 1000, 600),
                 number("alone", NumericColumnFormat.YES_NO, 0, 0.4, 0.5),
-                number("boarded", NumericColumnFormat.DATE_DAY_FIRST, 1e9, 1.3e9, 3e8),
+                new NumberInput(
+                    "boarded",
+                    NumericColumnFormat.DATE_DAY_FIRST,
+                    1e9,
+                    1.3e9,
+                    3e8,
+                    List.of(),
+                    "1",
+                    List.of(DerivedInput.values())),
                 number("at", NumericColumnFormat.TIME, 0, 40_000, 20_000)),
             List.of("name", "sex", "age", "fare", "alone", "boarded", "at", "survived"),
             true,
             "survived");
-    TrainedModel first = untrained(List.of(7), preparation);
+    TrainedModel first = untrained(List.of(preparation.itemSize()), preparation);
     Network second =
         Network.initialise(first.network().layout(), new Hyperparameters(1, 8, 0.001, 99));
     TrainedModel model =

@@ -123,6 +123,20 @@ class OnnxConverterTest {
   }
 
   @Test
+  void derivesTheSameGapsAndPartsOfDates() throws Exception {
+    TableSample table = TableSample.of(ITEMS, TableSample.withDerivedInputs());
+    TrainedModel model = table.train();
+    Map<String, OnnxTensor> inputs = new HashMap<>();
+    for (InputColumn column : table.preparation().inputs()) {
+      inputs.put(column.name(), column(table, List.of(column)));
+    }
+
+    OnnxAnswers answers = OnnxAnswers.of(model, table.preparation(), inputs);
+
+    answers.assertLike(table.predictions(model), model);
+  }
+
+  @Test
   void takesTwoInputsForATableWithManyColumns() throws Exception {
     List<InputColumn> columns = new ArrayList<>();
     for (int i = 0; i < 60; i++) {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -59,6 +60,31 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
         deviation,
         List.of(),
         "1");
+  }
+
+  /** The dates lie between 1843 and 2097. */
+  static List<InputColumn> withDerivedInputs() {
+    return List.of(
+        new CategoryInput("pool", List.of("good", "fair", ""), "", List.of(), "good"),
+        new NumberInput(
+            "age",
+            NumericColumnFormat.DECIMAL_POINT,
+            38,
+            40,
+            12,
+            List.of(),
+            "1",
+            List.of(DerivedInput.GAP)),
+        number("size", 5, 2),
+        new NumberInput(
+            "sold",
+            NumericColumnFormat.DATE_YEAR_FIRST,
+            1.7e9,
+            0,
+            2e9,
+            List.of(),
+            "2024-01-01",
+            List.of(DerivedInput.values())));
   }
 
   static CategoryInput category(String name, String... values) {

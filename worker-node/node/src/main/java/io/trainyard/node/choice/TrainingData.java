@@ -3,10 +3,12 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
@@ -16,7 +18,6 @@ import io.trainyard.engine.model.NetworkLayout;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A stored dataset, as far as the settings of its runs depend on it. */
 public record TrainingData(DatasetView view, DatasetManifest manifest) {
@@ -71,8 +72,11 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return ModelKinds.ofDataset(manifest);
   }
 
-  /** NUMBER, or null for classes, so that their runs are stored as released versions store them. */
-  public @Nullable LabelKind predict() {
-    return view().numberLabel() == null ? null : LabelKind.NUMBER;
+  /** Records what older workers cannot train. Other runs stay as released versions store them. */
+  public RunSpec noteIn(RunSpec spec) {
+    Preparation preparation = manifest.preparation();
+    boolean derived = preparation != null && preparation.derivesInputs();
+    return spec.withPredict(view.numberLabel() == null ? null : LabelKind.NUMBER)
+        .withDerivedInputs(derived ? true : null);
   }
 }

@@ -30,7 +30,6 @@ record NewRun(
   }
 
   NewRun on(TrainingData data) {
-    return new NewRun(
-        spec.withPredict(data.predict()), data.view().name(), parent, startFrom, priority);
+    return new NewRun(data.noteIn(spec), data.view().name(), parent, startFrom, priority);
   }
 }

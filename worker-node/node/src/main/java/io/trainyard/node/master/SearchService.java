@@ -118,10 +118,9 @@ public final class SearchService implements Searches {
   private SearchSpec check(SearchRequest request, Optional<TrainingData> dataset) {
     dataset.ifPresent(known -> requireValidation(known.view()));
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
-    RunSpec single =
-        settings
-            .complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null))
-            .withPredict(dataset.map(TrainingData::predict).orElse(null));
+    RunSpec complete =
+        settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
+    RunSpec single = dataset.map(known -> known.noteIn(complete)).orElse(complete);
     SearchSpec spec = request.toSpec(single, dataset.map(known -> known.view().id()).orElse(null));
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < spec.runs()) {

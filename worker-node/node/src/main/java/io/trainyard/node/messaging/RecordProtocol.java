@@ -10,17 +10,19 @@ import io.trainyard.contract.telemetry.Task;
 /**
  * Determines the lowest protocol version whose nodes understand a record. Nodes of version 1 ignore
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
- * Workers before version 3 would misread labels that are stored as floats.
+ * Workers before version 3 would misread labels that are stored as floats, and store models without
+ * the derived inputs of their columns.
  */
 final class RecordProtocol {
   private static final int WITH_SEARCHES = 2;
-  private static final int WITH_FLOAT_LABELS = 3;
+  private static final int WITH_NEWER_DATASETS = 3;
 
   private RecordProtocol() {}
 
   static int of(Object value) {
-    if (value instanceof Task task && task.spec().predict() == LabelKind.NUMBER) {
-      return WITH_FLOAT_LABELS;
+    if (value instanceof Task task
+        && (task.spec().predict() == LabelKind.NUMBER || task.spec().derivedInputs() != null)) {
+      return WITH_NEWER_DATASETS;
     }
     boolean newer =
         (value instanceof Submitted event

@@ -45,6 +45,13 @@ class RecordProtocolTest {
   }
 
   @Test
+  void olderWorkersDoNotTrainOnDerivedInputs() {
+    RunSpec derived = USUAL.withDerivedInputs(true).withName("a").withPredict(null);
+
+    assertThat(RecordProtocol.of(new Task("a", 1, derived, "d", 7))).isEqualTo(3);
+  }
+
+  @Test
   void olderNodesCanReadAllOtherRecords() {
     assertThat(RecordProtocol.of(Submitted.of("a", USUAL, "hash"))).isEqualTo(1);
     assertThat(RecordProtocol.of(new Task("a", 1, USUAL, "d", 7))).isEqualTo(1);

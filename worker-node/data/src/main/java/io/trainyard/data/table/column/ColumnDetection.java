@@ -165,11 +165,16 @@ public final class ColumnDetection {
     TableColumn label = label(classColumn(columns), rules);
     List<TableColumn> judged =
         columns.stream()
-            .map(column -> column.index() == label.index() ? label : judge(column))
+            .map(column -> column.index() == label.index() ? label : judge(withCodes(column)))
             .toList();
     List<TableColumn> used = withinTextLimit(withOnlyText(judged), columns);
     TextDetection.checkCount(used);
     return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
+  }
+
+  /** After the label is chosen, so that a postal code is not taken for the classes. */
+  private TableColumn withCodes(TableColumn column) {
+    return askedUses.containsKey(column.index()) ? column : CodeDetection.categoryIfCodes(column);
   }
 
   /** Words are gaps in a label that is to be a number, however many they are. */

@@ -25,6 +25,9 @@ public record TableColumn(
     List<Double> gapNumbers,
     ColumnProfile profile,
     boolean text) {
+  /** Fewer gaps teach a network nothing. */
+  public static final int FEWEST_GAPS = 5;
+
   public TableColumn {
     gapNumbers = List.copyOf(gapNumbers);
   }
@@ -66,6 +69,10 @@ public record TableColumn(
             gapNumbers,
             profile)
         : this;
+  }
+
+  TableColumn asCategory() {
+    return new TableColumn(index, name, ColumnUse.CATEGORY, null, null, List.of(), profile);
   }
 
   TableColumn asText() {

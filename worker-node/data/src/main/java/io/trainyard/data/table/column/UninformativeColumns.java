@@ -47,7 +47,12 @@ final class UninformativeColumns {
 
   private static boolean isConstant(TableColumn column) {
     NumberProfile range = column.range();
-    return range.lowest() == range.highest();
+    return range.lowest() == range.highest() && !isMark(column.profile());
+  }
+
+  /** One value and gaps, like a box that is ticked or not. */
+  private static boolean isMark(ColumnProfile profile) {
+    return Math.min(profile.gaps(), profile.values()) >= 2 * TableColumn.FEWEST_GAPS;
   }
 
   private static @Nullable String reasonForNumbers(
@@ -80,7 +85,7 @@ final class UninformativeColumns {
     }
     ColumnWords words = profile.words();
     int different = words.names().size();
-    if (different == 1) {
+    if (different == 1 && !isMark(profile)) {
       return ImportNote.COLUMN_CONSTANT.sentence();
     }
     long rows = words.total();
@@ -93,8 +98,9 @@ final class UninformativeColumns {
   /** Whether a word such as id ends the name, as in PassengerId or customer_id. */
   static boolean isIdName(String name) {
     List<String> words = words(name);
-    return !words.isEmpty()
-        && (NAMES.contains(words.get(words.size() - 1)) || words.get(0).equals("id"));
+    return words.isEmpty()
+        ? name.strip().matches("[#№]")
+        : (NAMES.contains(words.get(words.size() - 1)) || words.get(0).equals("id"));
   }
 
   /** The words of a column's name in lower case, such as passenger and id. */

@@ -37,6 +37,12 @@ record CategoryKeys(List<String> keys, long[] places) {
         lower.isEmpty()
             ? lower
             : lower.substring(0, 1).toUpperCase(Locale.ROOT) + lower.substring(1);
-    return Stream.of(value, lower, value.toUpperCase(Locale.ROOT), capitalised, value + ".0");
+    return Stream.of(
+        value,
+        lower,
+        value.toUpperCase(Locale.ROOT),
+        capitalised,
+        value + ".0",
+        CategoryCells.withoutLeadingZeros(value));
   }
 }

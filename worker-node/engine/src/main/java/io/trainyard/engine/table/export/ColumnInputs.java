@@ -1,5 +1,6 @@
 package io.trainyard.engine.table.export;
 
+import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -29,12 +30,15 @@ public final class ColumnInputs {
   private final OnnxGraph graph;
   private final List<NumberInput> numbers;
   private final List<CategoryInput> categories;
+  private final List<DerivedInput> derived;
   private final boolean separate;
 
   private ColumnInputs(OnnxGraph graph, TablePreparation table) {
     this.graph = graph;
     this.numbers = only(NumberInput.class, table).toList();
     this.categories = only(CategoryInput.class, table).toList();
+    this.derived =
+        numbers.stream().flatMap(column -> column.derived().stream()).distinct().toList();
     this.separate = isSeparate(table);
   }
 
@@ -57,7 +61,7 @@ public final class ColumnInputs {
     List<String> textInputs = inputs(TEXTS, TensorType.STRING, categories);
     List<String> parts = new ArrayList<>();
     if (!numbers.isEmpty()) {
-      parts.add(standardised(withDatesInSeconds(sideBySide(numberInputs))));
+      parts.addAll(standardised(withDatesInSeconds(sideBySide(numberInputs))));
     }
     for (int i = 0; i < categories.size(); i++) {
       parts.add(oneHot(categories.get(i), separate ? textInputs.get(i) : column(textInputs, i)));
@@ -106,8 +110,11 @@ public final class ColumnInputs {
     return result;
   }
 
-  /** Computes in doubles, because floats would lose the seconds of a date. */
-  private String standardised(String values) {
+  /**
+   * The numbers of all columns, then each kind of derived input. Computes in doubles, because
+   * floats would lose the seconds of a date.
+   */
+  private List<String> standardised(String values) {
     String means = graph.doubles(numbers.stream().mapToDouble(NumberInput::mean).toArray());
     String deviations =
         graph.doubles(numbers.stream().mapToDouble(NumberInput::deviation).toArray());
@@ -124,7 +131,9 @@ public final class ColumnInputs {
             List.of(
                 graph.add("Abs", List.of(scaled)),
                 graph.floats(List.of(), (float) PredictionRowPreparer.FARTHEST)));
-    return graph.add("Where", List.of(usable, scaled, standardisedFills()));
+    String own = graph.add("Where", List.of(usable, scaled, standardisedFills()));
+    DerivedNumbers further = new DerivedNumbers(graph, numbers, values, usable);
+    return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();
   }
 
   private String standardisedFills() {
@@ -158,10 +167,18 @@ public final class ColumnInputs {
     long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
     int at = 0;
     int number = 0;
-    int category = numbers.size();
+    int category = numbers.size() * (1 + derived.size());
     for (InputColumn column : table.inputs()) {
-      for (int i = 0; i < column.size(); i++) {
-        order[at++] = column instanceof NumberInput ? number++ : category++;
+      if (column instanceof NumberInput numeric) {
+        order[at++] = number;
+        for (DerivedInput input : numeric.derived()) {
+          order[at++] = (1L + derived.indexOf(input)) * numbers.size() + number;
+        }
+        number++;
+      } else {
+        for (int i = 0; i < column.size(); i++) {
+          order[at++] = category++;
+        }
       }
     }
     return order;

@@ -65,7 +65,7 @@ public final class ExampleRowCode {
 
   private static String value(InputColumn column) {
     if (column instanceof CategoryInput category) {
-      return text(category.fill());
+      return text(InventedExamples.valueOf(category));
     }
     String number =
         BigDecimal.valueOf(InventedExamples.valueOf((NumberInput) column)).toPlainString();

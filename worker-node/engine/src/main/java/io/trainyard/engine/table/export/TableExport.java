@@ -2,6 +2,8 @@ package io.trainyard.engine.table.export;
 
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DerivedInput;
+import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -81,18 +83,35 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
         "cells", cells(input.syntax()),
         "mean", input.mean(),
         "deviation", input.deviation(),
+        "derived", input.derived().stream().map(TableExport::formula).toList(),
         "fill", ValueText.of(input.fill(), input.syntax()));
   }
 
   private static Map<String, Object> categoryRow(CategoryInput input) {
-    List<String> shown = input.values().stream().limit(MAX_VALUES).map(Templates::cell).toList();
+    List<String> shown = input.values().stream().limit(MAX_VALUES).map(TableExport::word).toList();
     int more = input.values().size() - MAX_VALUES;
     return Map.of(
         "name", Templates.cell(input.name()),
         "standardised", false,
         "values", String.join(", ", shown),
         "moreValues", more > 0 ? more : false,
-        "fill", Templates.cell(input.fill()));
+        "fill", word(input.fill()));
+  }
+
+  private static String word(String value) {
+    return value.isEmpty() ? "(empty)" : Templates.cell(value);
+  }
+
+  private static String formula(DerivedInput input) {
+    Feature scale = input.feature("");
+    String scaled = " - %s) / %s".formatted(scale.mean(), scale.deviation());
+    return switch (input) {
+      case GAP -> "1 without a value and otherwise 0";
+      case HOUR -> "(hour" + scaled;
+      case WEEKDAY -> "(weekday from 1 for Monday" + scaled;
+      case DAY -> "(day of the month" + scaled;
+      case MONTH -> "(month" + scaled;
+    };
   }
 
   private static String cells(NumericColumnFormat syntax) {

@@ -58,7 +58,7 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
 
   private static String value(InputColumn column) {
     if (column instanceof CategoryInput category) {
-      return category.values().stream().map(Templates::cell).collect(Collectors.joining(", "))
+      return category.words().stream().map(Templates::cell).collect(Collectors.joining(", "))
           + ", or another text";
     }
     return switch (((NumberInput) column).syntax()) {
