@@ -105,7 +105,7 @@ final class UploadSummaryText {
     addGroup("yes/no", with(ColumnUse.YES_NO), ColumnPreview::name);
     addGroup("dates", with(ColumnUse.DATE), ColumnPreview::name);
     addGroup(
-        "filled",
+        "gaps",
         column -> column.gaps() > 0 && isLearned(column) && !column.hasTexts(),
         column -> column.name() + " (" + QuantityFormat.count(column.gaps(), "empty cell") + ")");
   }

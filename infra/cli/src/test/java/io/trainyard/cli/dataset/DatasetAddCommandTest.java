@@ -111,7 +111,7 @@ class DatasetAddCommandTest extends DatasetAddFixture {
         .contains(
             "words    Sex (female, male)",
             "yes/no   Alone",
-            "filled   Age (177 empty cells)",
+            "gaps     Age (177 empty cells)",
             "Age     number    0.42 to 80                    177  22");
     assertThat(cluster.lines())
         .filteredOn(line -> line.startsWith("COLUMN") || line.startsWith("Name "))

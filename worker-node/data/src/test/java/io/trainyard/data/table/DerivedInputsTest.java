@@ -101,6 +101,22 @@ class DerivedInputsTest {
   }
 
   @Test
+  void postalCodesThatTellThePriceAreNeitherIdsNorALeak() throws IOException {
+    String text =
+        IntStream.range(0, 1000)
+            .mapToObj(
+                row ->
+                    (10_000 + row % 50) + "," + row % 13 + "," + (row % 50 * 37 % 101 + row / 1e3))
+            .collect(Collectors.joining("\n", "zip,size,price\n", "\n"));
+
+    try (ParsedDataset table = new TableFixture(folder).read(text, "label=price")) {
+      assertThat(TableFixture.column(table, "zip").use()).isEqualTo(ColumnUse.CATEGORY);
+      assertThat(table.warnings()).isEmpty();
+      assertThat(table.arrangement().warnings()).isEmpty();
+    }
+  }
+
+  @Test
   void codesThatSeldomRepeatStayNumbersAndACounterIsLeftOut() throws IOException {
     assertThat(TableFixture.column(read("zip", 100, row -> "" + row * 37 % 997), "zip").use())
         .isEqualTo(ColumnUse.NUMBER);

@@ -1,16 +1,18 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ColumnUse;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds whole numbers that name something, such as a postal code, and are no quantity. */
-final class CodeDetection {
-  /** The words of a name, joined by blanks. */
-  private static final Pattern CODE_NAME =
+public final class CodeDetection {
+  /** Places and products. The patterns match the words of a name, joined by blanks. */
+  private static final Pattern STANDING =
       Pattern.compile(
-          "(.* )?(zip|zipcode|postcode|postalcode|pincode|plz|postleitzahl|fips|sku|code|codigo)"
-              + "|.+ (id|no|nr)");
+          "(.* )?((zip|post|postal|pin) ?code|zip|plz|postleitzahl|fips|sku"
+              + "|(store|shop|branch|product) (no|nr|code))");
+
+  private static final Pattern CODE_NAME =
+      Pattern.compile(STANDING + "|(.* )?(code|codigo)|.+ (id|no|nr)");
 
   /** What is numbered in order, as in week_no. */
   private static final Pattern ORDERED =
@@ -20,10 +22,21 @@ final class CodeDetection {
 
   private CodeDetection() {}
 
+  /**
+   * Whether new rows have the same codes, and have them before their label is known. Then it is no
+   * leak if the codes tell the label.
+   */
+  public static boolean namesPlacesOrProducts(TableColumn column) {
+    return STANDING.matcher(words(column)).matches();
+  }
+
+  private static String words(TableColumn column) {
+    return String.join(" ", UninformativeColumns.words(column.name()));
+  }
+
   /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
   static TableColumn categoryIfCodes(TableColumn column) {
-    List<String> words = UninformativeColumns.words(column.name());
-    String name = String.join(" ", words);
+    String name = words(column);
     boolean codes =
         column.use() == ColumnUse.NUMBER
             && CODE_NAME.matcher(name).matches()

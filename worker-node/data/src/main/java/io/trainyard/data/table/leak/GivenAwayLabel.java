@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +60,7 @@ final class GivenAwayLabel {
   List<DataWarning> warnings(TableScan table, List<TableColumn> inputs, List<String> classNames) {
     int[] found =
         IntStream.range(0, inputs.size())
+            .filter(input -> !CodeDetection.namesPlacesOrProducts(inputs.get(input)))
             .filter(input -> givesAway(sample.inputs()[input], inputs.get(input).syntax() != null))
             .toArray();
     boolean others =

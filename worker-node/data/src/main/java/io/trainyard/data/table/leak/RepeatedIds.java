@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.table.cell.GapWords;
+import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.IdName;
 import io.trainyard.data.table.column.TableColumn;
@@ -68,7 +69,9 @@ final class RepeatedIds {
     }
     int distinct = ColumnPreviews.of(column).distinct();
     return IdName.of(column.name()) == IdName.OTHER
-        ? column.syntax() == null && distinct >= MIN_IDS
+        ? column.syntax() == null
+            && distinct >= MIN_IDS
+            && !CodeDetection.namesPlacesOrProducts(column)
         : distinct >= MIN_INDIVIDUALS;
   }
 
