@@ -160,4 +160,35 @@ class TableLeakWarningsTest extends TableSplitsFixture {
     assertThat(read(table("a,b,c,score,y", 200, row), "predict=" + label).codes())
         .isEqualTo(Collections.nCopies(found, "LABEL_GIVEN_AWAY"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"0,1", "9,0"})
+  void findsThePartsOfATotalButNotOfAnEstimate(int noise, int found) throws IOException {
+    IntFunction<String> row =
+        i -> {
+          int casual = random.nextInt(200);
+          int registered = random.nextInt(300);
+          int total = casual + registered + random.nextInt(noise + 1);
+          return measured(i) + "," + casual + "," + registered + "," + total;
+        };
+
+    assertThat(read(table("a,b,c,casual,registered,y", 300, row), "predict=number").warnings())
+        .hasSize(found)
+        .allMatch(
+            w -> w.sentence().endsWith("(--column casual=left-out --column registered=left-out)."));
+  }
+
+  @Test
+  void findsColumnsThatSpellTheClassAndItsOptionMendsIt() throws IOException {
+    IntFunction<String> row =
+        i -> "%s,g%d,t%d,s%d,k%d%d".formatted(measured(i), i % 2, i % 3, i % 5, i % 2, i % 3);
+    String text = table("a,b,c,gene,drug,site,y", 300, row);
+
+    DataWarning warning = read(text).warnings().get(0);
+    Result mended = read(text, "columnUses=" + warning.options().get("columnUses"));
+
+    assertThat(warning.sentence()).startsWith("The columns gene, drug together determine");
+    assertThat(mended.table().columns()).containsExactly("a", "b", "c", "site");
+    assertThat(mended.warnings()).isEmpty();
+  }
 }

@@ -1,5 +1,7 @@
 package io.trainyard.data.table.leak;
 
+import static java.util.stream.Collectors.joining;
+
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
@@ -11,11 +13,12 @@ import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds columns that determine the label alone. With the rows sorted by such a column, neighbours
- * have the same class, or numbers of nearly the same rank.
+ * Warns of columns that determine the label, and finds those that do so alone. With the rows sorted
+ * by such a column, neighbours have the same class, or numbers of nearly the same rank.
  */
 final class GivenAwayLabel {
   /** Of the differences between any two rows. For two classes, this is over 99 % right. */
@@ -63,12 +66,33 @@ final class GivenAwayLabel {
             .filter(input -> !CodeDetection.namesPlacesOrProducts(inputs.get(input)))
             .filter(input -> givesAway(sample.inputs()[input], inputs.get(input).syntax() != null))
             .toArray();
-    boolean others =
-        found.length < inputs.size() || table.columns().stream().anyMatch(TableColumn::text);
+    if (found.length == 0) {
+      return ofSeveral(table, inputs).stream().toList();
+    }
     return Arrays.stream(found)
-        .limit(others ? MAX_WARNINGS : 0)
+        .limit(leavesOthers(found.length, table, inputs) ? MAX_WARNINGS : 0)
         .mapToObj(input -> warning(table, inputs.get(input), sample.inputs()[input], classNames))
         .toList();
+  }
+
+  private static boolean leavesOthers(int found, TableScan table, List<TableColumn> inputs) {
+    return found < inputs.size() || table.columns().stream().anyMatch(TableColumn::text);
+  }
+
+  private Optional<DataWarning> ofSeveral(TableScan table, List<TableColumn> inputs) {
+    List<TableColumn> found =
+        DeterminingColumns.find(sample, number).stream().map(inputs::get).toList();
+    if (found.size() < 2 || !leavesOthers(found.size(), table, inputs)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        DataWarning.of(
+            ImportNote.LABEL_DETERMINED,
+            table.without(found),
+            found.stream().map(column -> Words.printable(column.name())).collect(joining(", ")),
+            found.stream()
+                .map(column -> TableScan.inCommand(column) + "=left-out")
+                .collect(joining(" --column "))));
   }
 
   private boolean givesAway(double[] values, boolean ordered) {
@@ -107,7 +131,7 @@ final class GivenAwayLabel {
     double label = sample.labels()[row];
     return DataWarning.of(
         ImportNote.LABEL_GIVEN_AWAY,
-        table.without(column),
+        table.without(List.of(column)),
         Words.printable(column.name()),
         Words.printable(text(column, values[row])),
         number ? ValueText.of(label, null) : classNames.get((int) label),

@@ -51,12 +51,14 @@ public record TableScan(
     return column.use() == ColumnUse.LEFT_OUT && column.reason() == null;
   }
 
-  /** The form fields that leave out a column, besides what the user said about the others. */
-  Map<String, String> without(TableColumn column) {
+  /** The form fields that leave out these columns, besides what the user said about the others. */
+  Map<String, String> without(List<TableColumn> unwanted) {
     Map<String, ColumnUse> uses = new TreeMap<>(options.columnUses());
-    uses.keySet()
-        .removeIf(name -> ColumnDetection.find(layout, "columnUses", name) == column.index());
-    uses.put(column.name(), ColumnUse.LEFT_OUT);
+    for (TableColumn column : unwanted) {
+      uses.keySet()
+          .removeIf(name -> ColumnDetection.find(layout, "columnUses", name) == column.index());
+      uses.put(column.name(), ColumnUse.LEFT_OUT);
+    }
     return Map.of("columnUses", Json.text(uses));
   }
 

@@ -1,0 +1,66 @@
+package io.trainyard.data.table.leak;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds a few columns that determine the label together, such as the parts of a total. It adds the
+ * most helpful column until nothing is left to explain, and then drops the needless ones.
+ */
+final class DeterminingColumns {
+  private static final int MOST_COLUMNS = 4;
+
+  /** Of the label's variance or Gini impurity; what rounding leaves. */
+  private static final double NOTHING = 1e-5;
+
+  /** With fewer, some of many columns could fit by chance. */
+  private static final int FEWEST_ROWS = 50;
+
+  private DeterminingColumns() {}
+
+  /** How well some columns tell the label. */
+  interface Fit {
+    /** The columns that this kind of fit can use. */
+    List<Integer> candidates();
+
+    /** The share of the label's spread that remains: 0 if they determine it, at most 1. */
+    double unexplained(List<Integer> columns);
+  }
+
+  /** Their positions among the inputs, in order; none if there are no such columns. */
+  static List<Integer> find(RowSample sample, boolean number) {
+    if (sample.rows() < FEWEST_ROWS) {
+      return List.of();
+    }
+    Fit fit = number ? new LinearFit(sample) : new CombinationFit(sample);
+    List<Integer> chosen = new ArrayList<>();
+    while (fit.unexplained(chosen) > NOTHING) {
+      Optional<Integer> next = mostHelpful(fit, chosen);
+      if (next.isEmpty() || chosen.size() == MOST_COLUMNS) {
+        return List.of();
+      }
+      chosen.add(next.get());
+    }
+    for (Integer column : List.copyOf(chosen)) {
+      if (fit.unexplained(chosen.stream().filter(c -> !c.equals(column)).toList()) <= NOTHING) {
+        chosen.remove(column);
+      }
+    }
+    return chosen.stream().sorted().toList();
+  }
+
+  private static Optional<Integer> mostHelpful(Fit fit, List<Integer> chosen) {
+    record Tried(int column, double unexplained) {}
+    return fit.candidates().stream()
+        .filter(column -> !chosen.contains(column))
+        .map(
+            c ->
+                new Tried(
+                    c, fit.unexplained(Stream.concat(chosen.stream(), Stream.of(c)).toList())))
+        .min(Comparator.comparingDouble(Tried::unexplained))
+        .map(Tried::column);
+  }
+}

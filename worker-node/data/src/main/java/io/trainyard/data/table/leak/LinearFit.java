@@ -1,0 +1,56 @@
+package io.trainyard.data.table.leak;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Least squares for a label that is a number, by Gram-Schmidt. */
+record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
+  /** A column of which less is new only repeats the earlier ones. */
+  private static final double LEAST_NEW_SHARE = 1e-12;
+
+  @Override
+  public List<Integer> candidates() {
+    return IntStream.range(0, sample.inputs().length)
+        .filter(column -> Arrays.stream(sample.inputs()[column]).allMatch(Double::isFinite))
+        .boxed()
+        .toList();
+  }
+
+  @Override
+  public double unexplained(List<Integer> columns) {
+    List<double[]> basis = new ArrayList<>();
+    for (int column : columns) {
+      double[] values = centred(sample.inputs()[column]);
+      if (remove(basis, values) > LEAST_NEW_SHARE) {
+        basis.add(values);
+      }
+    }
+    double share = remove(basis, centred(sample.labels()));
+    return Double.isNaN(share) ? 1 : share;
+  }
+
+  /** Subtracts what the basis explains, and returns the share of the squares that remains. */
+  private static double remove(List<double[]> basis, double[] values) {
+    double before = dot(values, values);
+    for (double[] direction : basis) {
+      double weight = dot(values, direction) / dot(direction, direction);
+      Arrays.setAll(values, row -> values[row] - weight * direction[row]);
+    }
+    return dot(values, values) / before;
+  }
+
+  private static double[] centred(double[] values) {
+    double mean = Arrays.stream(values).average().orElse(0);
+    return Arrays.stream(values).map(value -> value - mean).toArray();
+  }
+
+  private static double dot(double[] one, double[] other) {
+    double sum = 0;
+    for (int row = 0; row < one.length; row++) {
+      sum += one[row] * other[row];
+    }
+    return sum;
+  }
+}
