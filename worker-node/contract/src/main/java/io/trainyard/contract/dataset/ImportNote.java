@@ -107,6 +107,7 @@ public enum ImportNote {
 
   /** This and the following say why an item is invalid, after its place. */
   CELL_FILLED,
+  CELL_EMPTY,
   CELL_UNREADABLE,
   CELL_UNKNOWN,
   CELL_WITHOUT_TEXT,

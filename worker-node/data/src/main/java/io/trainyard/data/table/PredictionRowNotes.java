@@ -64,8 +64,7 @@ final class PredictionRowNotes {
 
   /** Notes a gap, unless another note about its column says already that it was filled. */
   void addFilled(InputColumn input) {
-    boolean noted = missing.containsKey(input.name()) || unknown.containsKey(input.name());
-    if (!noted && !input.learnsFromGaps()) {
+    if (!missing.containsKey(input.name()) && !unknown.containsKey(input.name())) {
       add(filled, input, "");
     }
   }
@@ -142,7 +141,9 @@ final class PredictionRowNotes {
   }
 
   private static String filled(Cells cells) {
-    return ImportNote.CELL_FILLED.sentence(cells.input.name(), fill(cells.input));
+    return cells.input.learnsFromGaps()
+        ? ImportNote.CELL_EMPTY.sentence(cells.input.name())
+        : ImportNote.CELL_FILLED.sentence(cells.input.name(), fill(cells.input));
   }
 
   private static String share(Cells cells) {
@@ -185,7 +186,7 @@ final class PredictionRowNotes {
 
   private static String fill(InputColumn input) {
     if (input.learnsFromGaps()) {
-      return "an empty cell";
+      return "\"\"";
     }
     return input instanceof NumberInput number
         ? ValueText.of(number.fill(), number.syntax())

@@ -166,7 +166,7 @@ final class TrainedColumnMatcher {
       boolean known = !Double.isNaN(CellParser.of(number.syntax()).parse(cell));
       return known ? 1 : CellKind.of(cell) == CellKind.WORDS ? -1 : 0;
     }
-    return new CategoryCells(((CategoryInput) input).values()).parse(cell) >= 0 ? 1 : 0;
+    return new CategoryCells(((CategoryInput) input).words()).parse(cell) >= 0 ? 1 : 0;
   }
 
   /** Where the inputs are in a table without names; empty if it has other columns. */

@@ -40,7 +40,7 @@ final class TrainingStatistics {
   private final long sampleStep;
   private long rows;
 
-  private TrainingStatistics(List<TableColumn> columns, long trainingRows) {
+  private TrainingStatistics(List<TableColumn> columns, long trainingRows, long allRows) {
     int size = columns.size();
     int sampled = (int) Math.max(1, Math.min(trainingRows, SAMPLED_NUMBERS / Math.max(1, size)));
     this.columns = columns;
@@ -62,7 +62,7 @@ final class TrainingStatistics {
     }
     long large =
         Arrays.stream(wordCounts).filter(n -> n != null && n.length > CategoryValues.USUAL).count();
-    this.categories = CategoryValues.of(trainingRows, large);
+    this.categories = CategoryValues.of(allRows, large);
   }
 
   /**
@@ -78,7 +78,8 @@ final class TrainingStatistics {
       List<String> examples,
       StagedTexts texts)
       throws IOException {
-    TrainingStatistics statistics = new TrainingStatistics(columns, splits.size(Split.TRAINING));
+    TrainingStatistics statistics =
+        new TrainingStatistics(columns, splits.size(Split.TRAINING), items.items());
     ByteBuffer row = ByteBuffer.allocate(items.itemBytes());
     for (long index = 0; index < items.items(); index++) {
       if (splits.splitOf(index) == Split.TRAINING) {
@@ -123,7 +124,7 @@ final class TrainingStatistics {
     if (syntax == null) {
       List<String> values =
           new ArrayList<>(categories.choose(column.words().names(), wordCounts[i]));
-      if (learnsFromGaps(i)) {
+      if (learnsFromGaps(i) && !values.contains("")) {
         values.add("");
       }
       String fill = learnsFromGaps(i) ? "" : values.get(0);

@@ -46,6 +46,22 @@ class DerivedInputsTest {
   }
 
   @Test
+  void suchAColumnDoesNotHideTheLabelBeforeIt() throws IOException {
+    String text =
+        IntStream.range(0, 100)
+            .mapToObj(
+                row ->
+                    "%d.5,%d.5,%d,%s"
+                        .formatted(row % 17, row % 13, row % 2, row % 3 == 0 ? "x" : ""))
+            .collect(Collectors.joining("\n", "length,width,group,checked\n", "\n"));
+
+    try (ParsedDataset table = new TableFixture(folder).read(text)) {
+      assertThat(TableFixture.column(table, "group").use()).isEqualTo(ColumnUse.CLASS);
+      assertThat(table.columns()).containsExactly("length", "width", "checked");
+    }
+  }
+
+  @Test
   void aNumberHasAFlagOnlyIfItOftenHasGaps() throws IOException {
     TablePreparation often = preparation("age", 100, row -> row % 4 == 0 ? "" : row + ".5");
     PredictionRowPreparer rows = new PredictionRowPreparer(often);
@@ -96,7 +112,8 @@ class DerivedInputsTest {
 
     assertThat(table.inputs().get(0).size()).isEqualTo(301);
     assertThat(rows.encode(Map.of("zip", 1067)).numbers())
-        .isEqualTo(rows.encode(Map.of("zip", "01067")).numbers());
+        .isEqualTo(rows.encode(Map.of("zip", "01067")).numbers())
+        .isEqualTo(rows.encode(Map.of("zip", "001067")).numbers());
     assertThat(rows.notes()).noneMatch(note -> note.contains("1067"));
   }
 

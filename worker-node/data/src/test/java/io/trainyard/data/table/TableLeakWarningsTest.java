@@ -169,7 +169,7 @@ class TableLeakWarningsTest extends TableSplitsFixture {
           int casual = random.nextInt(200);
           int registered = random.nextInt(300);
           int total = casual + registered + random.nextInt(noise + 1);
-          return measured(i) + "," + casual + "," + registered + "," + total;
+          return measured(i) + "," + (i == 5 ? "" : casual) + "," + registered + "," + total;
         };
 
     assertThat(read(table("a,b,c,casual,registered,y", 300, row), "predict=number").warnings())

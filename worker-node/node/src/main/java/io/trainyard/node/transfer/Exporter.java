@@ -116,7 +116,7 @@ public final class Exporter {
     }
     writer.finish(
         new ExportIndex(
-            formatFor(datasets.keySet()),
+            formatFor(datasets.keySet(), runs.values()),
             cluster.version(),
             cluster.id(),
             at,
@@ -125,9 +125,10 @@ public final class Exporter {
             writer.entries()));
   }
 
-  /** The oldest format that holds these datasets, so that older versions import what they can. */
-  private int formatFor(Collection<String> datasets) {
-    return datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
+  /** The oldest format that holds these, so that older versions import what they can. */
+  private int formatFor(Collection<String> datasets, Collection<Run> runs) {
+    return runs.stream().allMatch(run -> run.spec().derivedInputs() == null)
+            && datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
         ? OLDER_FORMAT
         : ExportIndex.FORMAT;
   }

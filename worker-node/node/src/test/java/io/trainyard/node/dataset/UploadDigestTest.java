@@ -56,7 +56,7 @@ class UploadDigestTest {
 
     assertThat(fingerprint(new Content.Csv(new UploadedFile(file, "t.csv"), null)))
         .as(CHANGED)
-        .isEqualTo("aaa2fd51399d993f54e9d7354cf7dc7967d753889102f2417aa200dc5c6fe70e");
+        .isEqualTo("75a939334960341eea1d0324c8ce0283e940f3ef958af2733b53e74a2dedc5e1");
   }
 
   @Test

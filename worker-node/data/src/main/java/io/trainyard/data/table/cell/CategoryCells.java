@@ -33,8 +33,9 @@ public final class CategoryCells implements CellParser {
   @Override
   public double parse(CharSequence text) {
     int known = values.find(text);
-    if (known < 0 && !withoutZeros.isEmpty()) {
-      known = withoutZeros.getOrDefault(WordIndex.name(text.toString()), -1);
+    if (known < 0 && !text.isEmpty() && Character.isDigit(text.charAt(0))) {
+      String digits = withoutLeadingZeros(WordIndex.name(text.toString()));
+      known = withoutZeros.getOrDefault(digits, values.find(digits));
     }
     boolean gap = text.isEmpty() || GapWords.isCertain(text) || GapWords.isPossible(text);
     return known >= 0 ? known : gap ? Double.NaN : OTHER;

@@ -1,6 +1,9 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /** Finds whole numbers that name something, such as a postal code, and are no quantity. */
@@ -9,7 +12,7 @@ public final class CodeDetection {
   private static final Pattern STANDING =
       Pattern.compile(
           "(.* )?((zip|post|postal|pin) ?code|zip|plz|postleitzahl|fips|sku"
-              + "|(store|shop|branch|product) (no|nr|code))");
+              + "|(store|shop|branch|product) (id|no|nr|code))");
 
   private static final Pattern CODE_NAME =
       Pattern.compile(STANDING + "|(.* )?(code|codigo)|.+ (id|no|nr)");
@@ -19,6 +22,14 @@ public final class CodeDetection {
       Pattern.compile(
           "(.* )?(year|quarter|month|week|day|hour|floor|visit|trial|round|lap|step|cycle|row|line"
               + "|seq|sequence|level|grade|age|date|time) \\w+");
+
+  /** What the codes may add to all rows together (200 MB), and to one. */
+  private static final long MOST_NUMBERS = 50_000_000;
+
+  private static final int MOST_INPUTS = 2000;
+
+  /** What a category takes before it shares the room for frequent words. */
+  private static final int USUAL_INPUTS = 100;
 
   private CodeDetection() {}
 
@@ -34,18 +45,40 @@ public final class CodeDetection {
     return String.join(" ", UninformativeColumns.words(column.name()));
   }
 
-  /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
-  static TableColumn categoryIfCodes(TableColumn column) {
+  /** Whether the column has numbers that its name calls codes. */
+  public static boolean hasNumericCodes(TableColumn column) {
     String name = words(column);
-    boolean codes =
-        column.use() == ColumnUse.NUMBER
-            && CODE_NAME.matcher(name).matches()
-            && !ORDERED.matcher(name).matches()
-            && column.range().isWhole()
-            && !column.profile().hasUnit()
-            && column.profile().texts().size() > 2;
-    return codes && UninformativeColumns.reason(column.asCategory(), true, true) == null
-        ? column.asCategory()
-        : column;
+    return CODE_NAME.matcher(name).matches()
+        && !ORDERED.matcher(name).matches()
+        && column.profile().areMost(column.profile().numbers().count());
+  }
+
+  /**
+   * Turns columns of codes into categories, as long as there is room.
+   *
+   * @param open whether the column with this index may change
+   */
+  static List<TableColumn> asCategories(List<TableColumn> columns, IntPredicate open) {
+    List<TableColumn> all = new ArrayList<>();
+    long inputs = 0;
+    for (TableColumn column : columns) {
+      ColumnProfile profile = column.profile();
+      long with = inputs + Math.min(USUAL_INPUTS, profile.texts().size());
+      boolean fits = with <= MOST_INPUTS && with * profile.cells() <= MOST_NUMBERS;
+      boolean changed = fits && open.test(column.index()) && isCategory(column);
+      inputs = changed ? with : inputs;
+      all.add(changed ? column.asCategory() : column);
+    }
+    return all;
+  }
+
+  /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
+  private static boolean isCategory(TableColumn column) {
+    return column.use() == ColumnUse.NUMBER
+        && hasNumericCodes(column)
+        && column.range().isWhole()
+        && !column.profile().hasUnit()
+        && column.profile().texts().size() > 2
+        && UninformativeColumns.reason(column.asCategory(), true, true) == null;
   }
 }

@@ -163,18 +163,16 @@ public final class ColumnDetection {
       }
     }
     TableColumn label = label(classColumn(columns), rules);
+    // After the label is chosen, so that a postal code is not taken for the classes.
     List<TableColumn> judged =
-        columns.stream()
-            .map(column -> column.index() == label.index() ? label : judge(withCodes(column)))
+        CodeDetection.asCategories(
+                columns, index -> index != label.index() && !askedUses.containsKey(index))
+            .stream()
+            .map(column -> column.index() == label.index() ? label : judge(column))
             .toList();
     List<TableColumn> used = withinTextLimit(withOnlyText(judged), columns);
     TextDetection.checkCount(used);
     return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
-  }
-
-  /** After the label is chosen, so that a postal code is not taken for the classes. */
-  private TableColumn withCodes(TableColumn column) {
-    return askedUses.containsKey(column.index()) ? column : CodeDetection.categoryIfCodes(column);
   }
 
   /** Words are gaps in a label that is to be a number, however many they are. */
@@ -205,14 +203,20 @@ public final class ColumnDetection {
 
   /** Short or repeated texts count, too, if nothing else can be learned from. */
   private List<TableColumn> withOnlyText(List<TableColumn> columns) {
-    long inputs = columns.stream().filter(TableColumn::isInput).count();
+    long inputs = columns.stream().filter(this::isInformative).count();
     return columns.stream()
         .map(column -> isTextAlone(column, inputs) ? column.asText() : column)
         .toList();
   }
 
+  /** A column of one value and gaps is an input, but decides neither the label nor the texts. */
+  private boolean isInformative(TableColumn column) {
+    return column.isInput()
+        && (askedUses.containsKey(column.index()) || !UninformativeColumns.hasOneValue(column));
+  }
+
   private boolean isTextAlone(TableColumn column, long inputs) {
-    return inputs == (column.isInput() ? 1 : 0)
+    return inputs == (isInformative(column) ? 1 : 0)
         && column.use() != ColumnUse.CLASS
         && !askedUses.containsKey(column.index())
         && TextDetection.isTextAlone(column, column.isInput());
@@ -274,7 +278,7 @@ public final class ColumnDetection {
     List<TableColumn> informative =
         free.stream()
             .map(this::judge)
-            .filter(column -> column.isInput() && !column.text())
+            .filter(column -> isInformative(column) && !column.text())
             .toList();
     return classesOfTexts(columns, informative)
         .orElseGet(() -> ClassColumn.find(free, informative, layout.header(), options.predict()));

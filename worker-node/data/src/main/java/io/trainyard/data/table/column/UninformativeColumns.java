@@ -46,8 +46,16 @@ final class UninformativeColumns {
   }
 
   private static boolean isConstant(TableColumn column) {
-    NumberProfile range = column.range();
-    return range.lowest() == range.highest() && !isMark(column.profile());
+    return hasOneValue(column) && !isMark(column.profile());
+  }
+
+  /** Whether only its gaps tell the rows of an input apart. */
+  static boolean hasOneValue(TableColumn column) {
+    return switch (column.use()) {
+      case NUMBER, DATE -> column.range().lowest() == column.range().highest();
+      case CATEGORY -> !column.profile().hasManyTexts() && column.words().names().size() == 1;
+      case YES_NO, CLASS, LEFT_OUT -> false;
+    };
   }
 
   /** One value and gaps, like a box that is ticked or not. */

@@ -10,24 +10,27 @@ record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
   /** A column of which less is new only repeats the earlier ones. */
   private static final double LEAST_NEW_SHARE = 1e-12;
 
+  private static final double LEAST_FILLED = 0.9;
+
   @Override
   public List<Integer> candidates() {
     return IntStream.range(0, sample.inputs().length)
-        .filter(column -> Arrays.stream(sample.inputs()[column]).allMatch(Double::isFinite))
+        .filter(column -> rowsWithAll(List.of(column)).length >= LEAST_FILLED * sample.rows())
         .boxed()
         .toList();
   }
 
   @Override
   public double unexplained(List<Integer> columns) {
+    int[] rows = rowsWithAll(columns);
     List<double[]> basis = new ArrayList<>();
     for (int column : columns) {
-      double[] values = centred(sample.inputs()[column]);
+      double[] values = centred(sample.inputs()[column], rows);
       if (remove(basis, values) > LEAST_NEW_SHARE) {
         basis.add(values);
       }
     }
-    double share = remove(basis, centred(sample.labels()));
+    double share = remove(basis, centred(sample.labels(), rows));
     return Double.isNaN(share) ? 1 : share;
   }
 
@@ -41,9 +44,17 @@ record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
     return dot(values, values) / before;
   }
 
-  private static double[] centred(double[] values) {
-    double mean = Arrays.stream(values).average().orElse(0);
-    return Arrays.stream(values).map(value -> value - mean).toArray();
+  private int[] rowsWithAll(List<Integer> columns) {
+    IntStream rows = IntStream.range(0, sample.rows());
+    for (int column : columns) {
+      rows = rows.filter(row -> Double.isFinite(sample.inputs()[column][row]));
+    }
+    return rows.toArray();
+  }
+
+  private static double[] centred(double[] values, int[] rows) {
+    double mean = Arrays.stream(rows).mapToDouble(row -> values[row]).average().orElse(0);
+    return Arrays.stream(rows).mapToDouble(row -> values[row] - mean).toArray();
   }
 
   private static double dot(double[] one, double[] other) {

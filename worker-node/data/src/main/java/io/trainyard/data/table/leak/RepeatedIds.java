@@ -72,6 +72,7 @@ final class RepeatedIds {
         ? column.syntax() == null
             && distinct >= MIN_IDS
             && !CodeDetection.namesPlacesOrProducts(column)
+            && !CodeDetection.hasNumericCodes(column)
         : distinct >= MIN_INDIVIDUALS;
   }
 

@@ -79,7 +79,7 @@ routes:
     description: >-
       Predicts the class or number of one item, given as JSON or as a picture. For a model of a
       table, `row` has the cells by column name, or `item` one value for each column that the model
-      learned from; a missing value is filled as in the training. For a model of pictures, `item`
+      learned from; a missing value is a gap, as in the training. For a model of pictures, `item`
       contains the numbers from 0 to 255 row by row, as one list or as nested lists; a picture is
       converted to the size and colours of the model's items. If the run still trains, its newest
       checkpoint makes the prediction. If too many requests wait, the node answers BUSY.
