@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.architecture.DenseArchitecture;
 import io.trainyard.simd.SimdAvailability;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class HeapModel implements PredictingModel {
   /** 12 MB. */
   private static final long MAX_PARAMETERS = 3_000_000;
+
+  /** From so many on, the networks of the folds answer side by side. */
+  private static final int ITEMS_WORTH_THREADS = 16;
 
   private final ModelProvenance provenance;
   private final NetworkLayout layout;
@@ -109,7 +115,15 @@ public final class HeapModel implements PredictingModel {
   private synchronized float[] meanAnswers(List<float[]> items) {
     Batch batch = new Batch(items.size(), featureOrder);
     items.forEach(batch::add);
-    return TrainedModel.mean(networks().stream().map(network -> answers(network, batch)).toList());
+    List<SimdNetwork> all = networks();
+    float[][] answers = new float[all.size()][];
+    IntConsumer ask = i -> answers[i] = answers(all.get(i), batch);
+    if (items.size() < ITEMS_WORTH_THREADS) {
+      IntStream.range(0, answers.length).forEach(ask);
+    } else {
+      ComputeThreads.shared().forEach(answers.length, ask);
+    }
+    return TrainedModel.mean(List.of(answers));
   }
 
   private float[] answers(SimdNetwork network, Batch batch) {
