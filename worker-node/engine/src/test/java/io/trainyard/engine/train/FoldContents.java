@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;

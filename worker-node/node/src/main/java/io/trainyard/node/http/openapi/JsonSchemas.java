@@ -104,7 +104,8 @@ final class JsonSchemas {
       oneOf.add(ref);
       mapping.put(alternative.name(), ref.get("$ref").textValue());
       ObjectNode named = Objects.requireNonNull(components.get(nameOf(alternative.value())));
-      named.withObjectProperty("properties")
+      named
+          .withObjectProperty("properties")
           .putObject(info.property())
           .put("type", "string")
           .put("const", alternative.name());
