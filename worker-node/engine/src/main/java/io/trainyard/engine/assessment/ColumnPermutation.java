@@ -4,6 +4,7 @@ import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.SideBySide;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.JudgedAnswer;
 import io.trainyard.engine.targets.Mean;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Measures the importance of a table's columns by shuffling each among held-out rows. */
 final class ColumnPermutation {
@@ -27,7 +29,9 @@ final class ColumnPermutation {
   private static final int MOST_ROUNDS = 5;
   private static final int MOST_REPORTED = 100;
 
+  private final FinishedTraining training;
   private final ItemAnswerer answers;
+  private final List<ItemAnswerer> ofFolds;
   private final List<ItemScan.Item> rows;
   private final int rounds;
 
@@ -39,6 +43,7 @@ final class ColumnPermutation {
       throws IOException {
     List<Position> positions =
         sample.stream().map(held -> new Position(held.split(), held.index())).toList();
+    this.training = training;
     this.answers = answers;
     this.rows = positions.stream().map(new ItemScan(training).at(positions)::get).toList();
     this.rounds = rounds;
@@ -48,6 +53,11 @@ final class ColumnPermutation {
       List<Network> networks = held.split() == Split.TEST ? all : List.of(all.get(held.fold()));
       byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
+    boolean folds = byNetworks.size() > 1;
+    this.ofFolds =
+        Stream.generate(() -> new ItemAnswerer(training, () -> {}))
+            .limit(folds ? byNetworks.size() : 0)
+            .toList();
   }
 
   /**
@@ -110,14 +120,27 @@ final class ColumnPermutation {
 
   private double[] errors(IntFunction<ItemScan.Item> row) {
     double[] errors = new double[rows.size()];
-    byNetworks.forEach(
-        (networks, numbers) -> {
-          List<JudgedAnswer> judged =
-              answers.judged(networks, numbers.stream().map(row::apply).toList());
-          for (int i = 0; i < numbers.size(); i++) {
-            errors[numbers.get(i)] = judged.get(i).error();
-          }
-        });
+    List<List<Network>> groups = List.copyOf(byNetworks.keySet());
+    List<List<Integer>> numbers = List.copyOf(byNetworks.values());
+    List<List<JudgedAnswer>> judged =
+        judged(groups, group -> numbers.get(group).stream().map(row::apply).toList());
+    for (int group = 0; group < groups.size(); group++) {
+      for (int i = 0; i < numbers.get(group).size(); i++) {
+        errors[numbers.get(group).get(i)] = judged.get(group).get(i).error();
+      }
+    }
     return errors;
+  }
+
+  /** There is one group of networks, or one for each fold. */
+  private List<List<JudgedAnswer>> judged(
+      List<List<Network>> groups, IntFunction<List<ItemScan.Item>> items) {
+    if (ofFolds.isEmpty()) {
+      return List.of(answers.judged(groups.get(0), items.apply(0)));
+    }
+    training.step().run();
+    return SideBySide.map(
+        groups.stream().map(networks -> networks.get(0)).toList(),
+        fold -> ofFolds.get(fold).judged(groups.get(fold), items.apply(fold)));
   }
 }

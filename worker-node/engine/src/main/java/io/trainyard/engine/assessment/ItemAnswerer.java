@@ -15,8 +15,17 @@ final class ItemAnswerer {
 
   private final FinishedTraining training;
   private final Batch batch;
+  private final Runnable step;
 
   ItemAnswerer(FinishedTraining training) {
+    this(training, training.step());
+  }
+
+  /**
+   * @param step called after each batch
+   */
+  ItemAnswerer(FinishedTraining training, Runnable step) {
+    this.step = step;
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
   }
@@ -34,7 +43,7 @@ final class ItemAnswerer {
       for (int i = 0; i < batch.items(); i++) {
         outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
       }
-      training.step().run();
+      step.run();
     }
     return outputs;
   }

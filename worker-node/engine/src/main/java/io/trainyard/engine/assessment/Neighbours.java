@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.vectors.Vectors;
 import java.io.IOException;
@@ -35,23 +36,26 @@ final class Neighbours {
     int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
     long left = items.isEmpty() ? 0 : training.comparisons() / scan.itemSize() / items.size();
     for (Split split : training.learnedSplits()) {
-      scan.first(
-          split,
-          left,
-          batch ->
-              batch.forEach(
-                  other -> offer(other, training.groupOf(other.position()), all, groups)));
+      scan.first(split, left, batch -> offer(training, batch, all, groups));
       left -= training.job().split(split).items();
     }
     return all;
   }
 
-  private static void offer(ItemScan.Item other, int group, List<Neighbours> all, int[] groups) {
-    for (int i = 0; i < groups.length; i++) {
-      if (groups[i] != group) {
-        all.get(i).offer(other);
-      }
-    }
+  /** Each item sees the others in their order, on whichever thread. */
+  private static void offer(
+      FinishedTraining training, List<ItemScan.Item> others, List<Neighbours> all, int[] groups) {
+    int[] theirs = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
+    ComputeThreads.shared()
+        .forEach(
+            groups.length,
+            i -> {
+              for (int other = 0; other < theirs.length; other++) {
+                if (theirs[other] != groups[i]) {
+                  all.get(i).offer(others.get(other));
+                }
+              }
+            });
   }
 
   ItemScan.Item item() {

@@ -226,7 +226,7 @@ public final class TrainedModel implements PredictingModel {
 
   /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
   public static float[] meanAnswers(List<Network> networks, Batch batch) {
-    return mean(networks.stream().map(network -> network.predict(batch)).toList());
+    return mean(SideBySide.map(networks, i -> networks.get(i).predict(batch)));
   }
 
   static float[] mean(List<float[]> ofNetworks) {

@@ -3,9 +3,11 @@ package io.trainyard.engine.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -28,6 +30,25 @@ class FoldAssessmentTest {
       assertThat(run.estimate().items()).isEqualTo(300);
       assertThat(run.score(sample.sizes(0, 3000).items(Split.TEST)))
           .isBetween(run.estimate().low(), run.estimate().high());
+    }
+  }
+
+  @Test
+  void theAssessmentDoesNotDependOnTheThreads() throws IOException {
+    Assessment alone = assessmentOn(1);
+
+    assertThat(alone.importance()).hasSize(4);
+    assertThat(assessmentOn(5)).isEqualTo(alone);
+  }
+
+  private static Assessment assessmentOn(int threads) throws IOException {
+    SampleTraining sample =
+        SampleTraining.table(4, 3, SampleTraining.clusters(3, 2)).with(FOLDS).learning(60, 0.01);
+    ComputeThreads before = new ComputeThreads(threads).install();
+    try (AssessedTraining run = sample.sizes(200, 50).train(UnaryOperator.identity())) {
+      return run.assessment();
+    } finally {
+      before.install().close();
     }
   }
 

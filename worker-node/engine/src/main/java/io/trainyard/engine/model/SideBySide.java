@@ -1,0 +1,38 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.data.threads.ComputeThreads;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Lets the small networks of folds answer at the same time; large ones fill the threads alone. */
+public final class SideBySide {
+  /** Of the working memory of all networks, which the heap then has to hold at once. */
+  private static final long MOST_BYTES = 48 << 20;
+
+  private SideBySide() {}
+
+  /**
+   * Returns the results in the order of the networks.
+   *
+   * @param work uses only the network with its index
+   */
+  public static <T> List<T> map(List<Network> networks, IntFunction<T> work) {
+    if (networks.size() == 1 || !areSmall(networks)) {
+      return IntStream.range(0, networks.size()).mapToObj(work).toList();
+    }
+    AtomicReferenceArray<T> results = new AtomicReferenceArray<>(networks.size());
+    ComputeThreads.shared().forEach(networks.size(), i -> results.set(i, work.apply(i)));
+    return IntStream.range(0, networks.size()).mapToObj(results::get).toList();
+  }
+
+  /** DL4J's own layers keep native memory for each thread, so they stay on the calling one. */
+  private static boolean areSmall(List<Network> networks) {
+    OptionalLong each = networks.get(0).heapBytes();
+    return networks.stream().allMatch(Network::isFast)
+        && networks.stream().distinct().count() == networks.size()
+        && each.orElse(MOST_BYTES) * networks.size() <= MOST_BYTES;
+  }
+}
