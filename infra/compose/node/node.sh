@@ -67,6 +67,10 @@ else
   threads=${TRAINYARD_THREADS:-$(nproc --all)}
   [[ $threads =~ ^[1-9][0-9]{0,3}$ ]] || threads=2 # the node refuses it with a message
   heap=$((640 + 28 * ((threads < 2 ? 2 : threads > 16 ? 16 : threads) - 2)))
+  # What a worker holds must not grow with it: a streamed dataset is shuffled differently, so threads would change a model.
+  if [[ ${NODE_JAVA_OPTS:-} != *-Xmx* ]]; then
+    export TRAINYARD_WORKER_HELD_BYTES=${TRAINYARD_WORKER_HELD_BYTES:-259496344}
+  fi
   flags+=(-XX:PretenureSizeThreshold=4500k -XX:NewSize=43m -Xms256m "-Xmx${heap}m" -Dorg.bytedeco.javacpp.maxbytes=1536m)
 fi
 

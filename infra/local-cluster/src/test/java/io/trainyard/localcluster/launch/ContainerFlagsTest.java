@@ -30,6 +30,11 @@ class ContainerFlagsTest {
   }
 
   @Test
+  void aLargerHeapForThreadsHoldsNoLargerDatasets() {
+    assertThat(script).contains("TRAINYARD_WORKER_HELD_BYTES:-" + NodeJvmTuning.HELD_BYTES + "}");
+  }
+
+  @Test
   void theScriptSetsTheVariablesOfNativeLibraries() {
     tuning.environment().forEach((name, value) -> assertThat(script).contains(name + "=" + value));
     assertThat(script)
