@@ -119,7 +119,7 @@ class ServicesViewModelTest {
     WorkerView worker = on(new Computer("lab1", 8, 16_000_000_000L, 0.4, 6), "worker-1");
 
     assertThat(factsOf(List.of(worker)))
-        .containsExactly(List.of("1 of 1 slot free", "up to 6 threads"));
+        .containsExactly(List.of("1 of 1 slot free", "up\u00A0to\u00A06\u00A0threads"));
   }
 
   private static WorkerView on(Computer computer, String worker) {
