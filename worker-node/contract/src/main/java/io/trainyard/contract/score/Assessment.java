@@ -5,6 +5,7 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubtfulLabels items whose label may be wrong, the most doubtful first
  * @param columns names for the values of the items; empty for pictures
  * @param verdict the estimate in English, after the findings that lead it; only in REST answers
+ * @param confusion of the items of the estimate
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -33,7 +35,8 @@ public record Assessment(
     ItemPage mistakes,
     ItemPage doubtfulLabels,
     List<String> columns,
-    @Nullable String verdict) {
+    @Nullable String verdict,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -48,9 +51,10 @@ public record Assessment(
     points = List.copyOf(points);
     importance = List.copyOf(importance);
     columns = List.copyOf(columns);
+    confusion = confusion == null ? List.of() : List.copyOf(confusion);
   }
 
-  /** An assessment without a verdict. */
+  /** An assessment without a verdict and a confusion matrix. */
   public Assessment(
       @Nullable Estimate estimate,
       List<Finding> findings,
@@ -71,7 +75,8 @@ public record Assessment(
         mistakes,
         doubtfulLabels,
         columns,
-        null);
+        null,
+        List.of());
   }
 
   /**
@@ -91,6 +96,16 @@ public record Assessment(
         ItemPage.EMPTY,
         ItemPage.EMPTY,
         List.of());
+  }
+
+  /**
+   * The items of the estimate as [actual class][predicted class]. Empty if there are no cells, or
+   * if those of an imported file do not fit the classes.
+   */
+  public Optional<List<List<Integer>>> confusionMatrix() {
+    return !confusion.isEmpty() && confusion.stream().allMatch(cell -> cell.fits(classes.size()))
+        ? Optional.of(ConfusionCell.matrix(confusion, classes.size()))
+        : Optional.empty();
   }
 
   public Assessment withFindings(List<Finding> found) {
@@ -128,6 +143,16 @@ public record Assessment(
       List<String> names,
       @Nullable String words) {
     return new Assessment(
-        estimate, found, classes, curve, drawn, importance, worst, doubtful, names, words);
+        estimate,
+        found,
+        classes,
+        curve,
+        drawn,
+        importance,
+        worst,
+        doubtful,
+        names,
+        words,
+        confusion);
   }
 }

@@ -57,12 +57,13 @@ public final class Assessor {
     List<JudgedAnswer> learned =
         learned(training, networks, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
     Judge judge = training.judge();
-    List<JudgedAnswer> worst = judge.worst(heldOut).limit(MOST_WORST).toList();
+    List<JudgedAnswer> worst = judge.worst(evidence.answers()).limit(MOST_WORST).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
     List<JudgedAnswer> judged =
         trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
     List<JudgedAnswer> doubtful =
-        ClassCentres.reorder(training, judge.doubtful(judged).limit(MOST_DOUBTFUL).toList());
+        ClassCentres.reorder(
+            training, judge.doubtful(judged, heldOut).limit(MOST_DOUBTFUL).toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
         evidence.estimate(),
@@ -73,7 +74,9 @@ public final class Assessor {
         ColumnPermutation.of(training, networks),
         describer.describe(worst),
         describer.describe(doubtful),
-        List.of());
+        List.of(),
+        /* verdict= */ null,
+        judge.confusion(evidence.answers()));
   }
 
   /** The model's answers for some of its training items. */

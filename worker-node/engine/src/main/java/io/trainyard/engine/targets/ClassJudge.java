@@ -1,8 +1,13 @@
 package io.trainyard.engine.targets;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -96,7 +101,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
   }
 
   @Override
-  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers) {
+  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     return wrong(answers)
         .filter(one -> one.ofPredicted() >= DOUBTFUL_ODDS * one.ofActual())
         .map(JudgedAnswer.class::cast);
@@ -146,6 +151,31 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
         .mapToObj(i -> new ClassAccuracy(names.get(i), items[i], correct[i], predicted[i]))
         .map(ClassFigures::of)
         .toList();
+  }
+
+  @Override
+  public List<ConfusionCell> confusion(List<JudgedAnswer> answers) {
+    if (names.size() > ConfusionCell.MAX_CLASSES) {
+      return List.of();
+    }
+    Map<Integer, List<OfClass>> cells =
+        own(answers).stream()
+            .sorted(SUREST_FIRST)
+            .collect(
+                groupingBy(
+                    one -> one.actual() * names.size() + one.predicted(), TreeMap::new, toList()));
+    return cells.values().stream().map(ClassJudge::cell).toList();
+  }
+
+  private static ConfusionCell cell(List<OfClass> answers) {
+    return new ConfusionCell(
+        answers.get(0).actual(),
+        answers.get(0).predicted(),
+        answers.size(),
+        answers.stream()
+            .limit(Assessment.DEFAULT_ITEMS)
+            .map(one -> one.position().place())
+            .toList());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.trainyard.engine.targets;
 
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.NumberErrors;
@@ -49,8 +50,12 @@ public interface Judge {
   /** The mistakes in the order in which users see them. */
   Stream<JudgedAnswer> worst(List<JudgedAnswer> answers);
 
-  /** The answers that contradict their labels firmly, the firmest first. */
-  Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers);
+  /**
+   * The answers that contradict their labels firmly, the firmest first.
+   *
+   * @param heldOut those of them that show which mistakes are usual; at least one
+   */
+  Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut);
 
   /** The answer in the words and digits that users see. */
   AssessedItem describe(JudgedAnswer answer, List<AssessedItem.Place> similar);
@@ -70,6 +75,10 @@ public interface Judge {
 
   /** Precision and recall of each class. */
   default List<ClassFigures> classFigures(List<JudgedAnswer> answers) {
+    return List.of();
+  }
+
+  default List<ConfusionCell> confusion(List<JudgedAnswer> answers) {
     return List.of();
   }
 

@@ -88,7 +88,7 @@ record NumberJudge(NumberLabel number) implements Judge {
   }
 
   @Override
-  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers) {
+  public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
     List<OfNumber> sorted = largestFirst(answers, OfNumber::residual).toList();
     return sorted.stream()
         .filter(

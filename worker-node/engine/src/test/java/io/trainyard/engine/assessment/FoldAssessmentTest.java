@@ -3,7 +3,9 @@ package io.trainyard.engine.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
@@ -13,6 +15,7 @@ import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +31,7 @@ class FoldAssessmentTest {
 
     try (AssessedTraining run = sample.sizes(200, 50).train(UnaryOperator.identity())) {
       assertThat(run.estimate().items()).isEqualTo(300);
+      assertThatAllViewsAgree(run.assessment());
       assertThat(run.score(sample.sizes(0, 3000).items(Split.TEST)))
           .isBetween(run.estimate().low(), run.estimate().high());
     }
@@ -63,6 +67,7 @@ class FoldAssessmentTest {
 
     try (AssessedTraining run = sample.train(job -> job.withGroups(byTime))) {
       assertThat(run.estimate().items()).isEqualTo(50);
+      assertThatAllViewsAgree(run.assessment());
     }
   }
 
@@ -83,7 +88,24 @@ class FoldAssessmentTest {
                     job.layout(), job.hyperparameters(), job.training(), job.validation(), hard))) {
       assertThat(run.estimate().items()).isEqualTo(50);
       assertThat(run.estimate().high()).isLessThan(0.85);
+      assertThatAllViewsAgree(run.assessment());
     }
+  }
+
+  private static void assertThatAllViewsAgree(Assessment assessment) {
+    Estimate estimate = Objects.requireNonNull(assessment.estimate());
+    assertThat(Estimate.ofConfusion(assessment.confusionMatrix().orElseThrow()))
+        .extracting(Estimate::items, Estimate::value)
+        .containsExactly(estimate.items(), estimate.value());
+    assertThat(assessment.mistakes().total())
+        .isEqualTo(Math.round(estimate.items() * (1 - estimate.value())));
+    assertThat(assessment.mistakes().items())
+        .extracting(AssessedItem::place)
+        .containsAll(
+            assessment.confusion().stream()
+                .filter(cell -> cell.actual() != cell.predicted())
+                .flatMap(cell -> cell.examples().stream())
+                .toList());
   }
 
   @Test

@@ -20,7 +20,7 @@ class NumberJudgeTest {
             new NumberLabel.Levels(0, 100, 50, 20),
             new NumberLabel.Targets(0, 100, null, 50, 5));
 
-    assertThat(new NumberJudge(label).doubtful(answers)).containsExactly(answers.get(0));
+    assertThat(new NumberJudge(label).doubtful(answers, answers)).containsExactly(answers.get(0));
   }
 
   private static JudgedAnswer offBy(int index, double residual) {
