@@ -1,6 +1,7 @@
-"""Compares `trainyard train` with LightGBM, both with their defaults, on new rows.
+"""Compares `trainyard train` with CatBoost, LightGBM and a linear model on new rows.
 
-Both get the same 70 % of a table. Scores are the accuracy, or R² if the label is a number.
+All have their defaults and get the same 70 % of a table. Scores are the accuracy, or R² if the
+label is a number.
 """
 
 import argparse
@@ -8,33 +9,31 @@ import json
 import math
 import os
 import subprocess
+import sys
 import tempfile
 import time
 from pathlib import Path
 from typing import NamedTuple
 
-import lightgbm
 import pandas
-from sklearn.metrics import accuracy_score, r2_score
 
 import public_tables
+import table_peers
+from public_tables import Split
+from table_peers import is_number, score
 
-SMALL_ROWS = 2500
+AUTOGLUON_SCRIPT = Path(__file__).with_name("table_autogluon.py")
 CONFIDENCE_BINS = 10
 ANSWER_COLUMNS = {"prediction", "probability", "low", "high", "unfamiliar"}
 
 
 class Outcome(NamedTuple):
-    """The result of one split; what does not apply to the kind of label is NaN."""
+    """The result of one split. The answers are Trainyard's, each with its truth."""
 
     table: str
-    given: int
-    trainyard: float
-    lightgbm: float
-    seconds: float
-    in_range: float
-    estimate_held: float
-    unfamiliar: float
+    figures: dict[str, float]
+    peers: dict[str, float]
+    answers: pandas.DataFrame
 
 
 def trainyard(*arguments: str | Path) -> str:
@@ -42,51 +41,56 @@ def trainyard(*arguments: str | Path) -> str:
     return subprocess.run([program, *arguments], check=True, stdout=subprocess.PIPE).stdout.decode()
 
 
-def is_number(labels: pandas.Series) -> bool:
-    return bool(pandas.api.types.is_numeric_dtype(labels))
+def measure(split: Split, peers: dict[str, float], autogluon: Path | None) -> Outcome:
+    with tempfile.TemporaryDirectory() as folder:
+        given, new, output = (Path(folder, f"{n}.csv") for n in (split.table.name, "new", "out"))
+        split.rows[: split.given].to_csv(given, index=False)
+        split.rows.iloc[split.given :, :-1].to_csv(new, index=False)
+        start = time.monotonic()
+        printed = trainyard("train", given, "--label", split.table.label, "--yes", "--json")
+        seconds = time.monotonic() - start
+        result = next(e for e in map(json.loads, printed.splitlines()) if e["event"] == "result")
+        trainyard("predict", result["runId"], new, "-o", output)
+        answers = read_answers(output).assign(truth=split.truth)
+        if autogluon:
+            command: list[str | Path] = [
+                autogluon,
+                AUTOGLUON_SCRIPT,
+                given,
+                new,
+                output,
+                str(seconds),
+            ]
+            peers = peers | {"autogluon": autogluon_score(split, command, output)}
+    figures = judge(answers, result["estimate"]) | {"seconds": seconds, "given": split.given}
+    return Outcome(split.table.name, figures, peers, answers)
 
 
-def score(truth: pandas.Series, answers: pandas.Series) -> float:
-    return float((r2_score if is_number(truth) else accuracy_score)(truth, answers))
+def autogluon_score(split: Split, command: list[str | Path], output: Path) -> float:
+    """NaN if it fails, as when no model is ready in time; the report then counts fewer tables."""
+    run = subprocess.run([*command, "--codes", *split.table.codes], capture_output=True, text=True)
+    if run.returncode != 0:
+        print(f"AutoGluon failed on {split.key}:\n{run.stderr}", file=sys.stderr)
+        return math.nan
+    return score(split.truth, read_answers(output).prediction)
 
 
-def peer_answers(rows: pandas.DataFrame, given: int) -> pandas.Series:
-    columns, labels = rows.iloc[:, :-1], rows.iloc[:, -1]
-    words = columns.select_dtypes(exclude=["number", "bool"])
-    columns = columns.astype(dict.fromkeys(words, "category"))
-    model = (lightgbm.LGBMRegressor if is_number(labels) else lightgbm.LGBMClassifier)(verbose=-1)
-    return pandas.Series(model.fit(columns[:given], labels[:given]).predict(columns[given:]))
+def read_answers(file: Path) -> pandas.DataFrame:
+    return pandas.read_csv(file, encoding="utf-8-sig", usecols=ANSWER_COLUMNS.__contains__)
 
 
-def measure(
-    name: str, rows: pandas.DataFrame, given: int, folder: Path
-) -> tuple[Outcome, pandas.DataFrame]:
-    """Trains on the first rows. Also returns the answers for the others, each with its truth."""
-    table, new, output = folder / f"{name}.csv", folder / "new.csv", folder / "answers.csv"
-    rows[:given].to_csv(table, index=False)
-    rows.iloc[given:, :-1].to_csv(new, index=False)
-    start = time.monotonic()
-    printed = trainyard("train", table, "--label", rows.columns[-1], "--yes", "--json")
-    seconds = time.monotonic() - start
-    result = next(e for e in map(json.loads, printed.splitlines()) if e["event"] == "result")
-    trainyard("predict", result["runId"], new, "-o", output)
-    truth = rows.iloc[given:, -1].reset_index(drop=True)
-    answers = pandas.read_csv(output, encoding="utf-8-sig", usecols=ANSWER_COLUMNS.__contains__)
-    answers["truth"] = truth
+def judge(answers: pandas.DataFrame, estimate: dict[str, float]) -> dict[str, float]:
+    """What does not apply to the kind of label is NaN."""
+    truth = answers.truth
     ours = score(truth, answers.prediction)
     estimated = (truth - answers.prediction).abs().mean() if is_number(truth) else ours
-    estimate = result["estimate"]
-    outcome = Outcome(
-        table=name,
-        given=given,
-        trainyard=ours,
-        lightgbm=score(truth, peer_answers(rows, given)),
-        seconds=seconds,
-        in_range=truth.between(answers.low, answers.high).mean() if "low" in answers else math.nan,
-        estimate_held=float(estimate["low"] <= estimated <= estimate["high"]),
-        unfamiliar=(answers.unfamiliar == "yes").mean(),
-    )
-    return outcome, answers
+    in_range = truth.between(answers.low, answers.high).mean() if "low" in answers else math.nan
+    return {
+        "trainyard": ours,
+        "in_range": in_range,
+        "estimate_held": float(estimate["low"] <= estimated <= estimate["high"]),
+        "unfamiliar": (answers.unfamiliar == "yes").mean(),
+    }
 
 
 def calibration_error(answers: pandas.DataFrame) -> float:
@@ -96,37 +100,73 @@ def calibration_error(answers: pandas.DataFrame) -> float:
     return float(gaps.groupby(bins).sum().abs().sum() / len(answers))
 
 
-def report(outcomes: list[Outcome], answers: list[pandas.DataFrame]) -> None:
-    splits = pandas.DataFrame(outcomes)
-    tables = splits.groupby("table", sort=False).mean()
-    tables.insert(3, "ahead", tables.trainyard - tables.lightgbm)
-    print(pandas.concat([tables, tables.mean().to_frame("mean").T]).round(3).to_string())
-    print(f"the estimate held in {splits.estimate_held.sum():.0f} of {len(splits)} splits")
-    classes = [part for part in answers if "probability" in part]
+def report(outcomes: list[Outcome]) -> list[str]:
+    """Each table counts once in the means, however often it was split."""
+    splits = pandas.DataFrame([o.peers | o.figures for o in outcomes], [o.table for o in outcomes])
+    tables = splits.groupby(level=0, sort=False).mean()
+    lines = [pandas.concat([tables, tables.mean().to_frame("mean").T]).round(3).to_string()]
+    for peer in outcomes[0].peers:
+        lead = (splits.trainyard - splits[peer]).groupby(level=0).mean().dropna()
+        if lead.empty:
+            lines.append(f"{peer} has no scores")
+            continue
+        lines.append(
+            f"lead over {peer}: {lead.mean():+.4f}, ahead on {(lead > 0).sum()} of {len(lead)}"
+            f" tables, worst {lead.min():+.3f} on {lead.idxmin()}"
+        )
+    ranges = tables.in_range.dropna()
+    if len(ranges):
+        lines.append(f"in range: {ranges.mean():.1%}, {ranges.min():.1%} to {ranges.max():.1%}")
+    lines.append(f"the estimate held in {splits.estimate_held.sum():.0f} of {len(splits)} splits")
+    classes = [o.answers for o in outcomes if "probability" in o.answers]
     if classes:
-        together = pandas.concat(classes, ignore_index=True)
-        print(f"calibration error over {len(together)} rows: {calibration_error(together):.3f}")
+        rows = pandas.concat(classes, ignore_index=True)
+        lines.append(f"calibration error over {len(rows)} rows: {calibration_error(rows):.3f}")
+    seconds = splits.seconds
+    lines.append(f"seconds to train: median {seconds.median():.1f}, most {seconds.max():.1f}")
+    return lines
+
+
+def parse(arguments: list[str] | None = None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--group", choices=public_tables.GROUPS, help="default: both")
+    choice.add_argument("--tables", nargs="+", choices=public_tables.TABLES, metavar="NAME")
+    parser.add_argument("--splits", type=int, help="default: 3 of a small table, 1 of a large one")
+    parser.add_argument("--given", type=int, help="rows to learn from, instead of 70 %%")
+    parser.add_argument("--peers", type=Path, help="a file that keeps the peers' scores")
+    parser.add_argument("--only-peers", action="store_true", help="only fill that file")
+    parser.add_argument(
+        "--autogluon",
+        type=Path,
+        metavar="PYTHON",
+        help="also run table_autogluon.py with this Python, for as long as Trainyard took",
+    )
+    options = parser.parse_args(arguments)
+    if options.only_peers and not options.peers:
+        parser.error("--only-peers needs --peers")
+    return options
+
+
+def chosen(options: argparse.Namespace) -> dict[str, list[public_tables.Table]]:
+    if options.tables:
+        return {"chosen": [public_tables.TABLES[name] for name in options.tables]}
+    return {n: tables for n, tables in public_tables.GROUPS.items() if options.group in (None, n)}
 
 
 def main() -> None:
-    names = [table.name for table in public_tables.TABLES]
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--tables", nargs="+", choices=[*names, public_tables.GENERATED])
-    parser.add_argument("--splits", type=int, help="default: 5 of a small table, 1 of a large one")
-    parser.add_argument("--given", type=int, help="rows to learn from, instead of 70 %%")
-    options = parser.parse_args()
-    outcomes, answers = [], []
-    for name in options.tables or names:
-        rows = public_tables.load(name)
-        for seed in range(options.splits or (5 if len(rows) <= SMALL_ROWS else 1)):
-            given = options.given or int(0.7 * len(rows))
-            with tempfile.TemporaryDirectory() as folder:
-                shuffled = rows.sample(frac=1, random_state=seed)
-                outcome, answered = measure(name, shuffled, given, Path(folder))
-            print(outcome, flush=True)
-            outcomes.append(outcome)
-            answers.append(answered)
-    report(outcomes, answers)
+    options = parse()
+    for group, tables in chosen(options).items():
+        outcomes = []
+        for table in tables:
+            for split in public_tables.splits(table, options.splits, options.given):
+                peers = table_peers.scores(split, options.peers)
+                if not options.only_peers:
+                    outcomes.append(measure(split, peers, options.autogluon))
+                    figures = outcomes[-1].figures | outcomes[-1].peers
+                    print(split.key, *(f"{n}={v:g}" for n, v in figures.items()), flush=True)
+        if outcomes:
+            print(f"\n{group} tables", *report(outcomes), "", sep="\n", flush=True)
 
 
 if __name__ == "__main__":
