@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.models;
 
+import java.net.HttpURLConnection;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
@@ -101,7 +103,22 @@ interface ModelApi {
         ModelInputs inputs = client.get().models().inputs(runId);
         RunResult result = client.get().runs().find(runId).result();
         return new ModelDetails(
-            inputs, result == null ? List.of() : ClassAccuracy.of(result, inputs.labels()));
+            inputs, result == null ? List.of() : classes(runId, result, inputs.labels()));
+      }
+
+      /** Counts the items of the verdict. */
+      private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
+        try {
+          return client.get().models().assessment(runId, 0, 0).classes().stream()
+              .map(one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
+              .toList();
+        } catch (TrainyardException e) {
+          if (e.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {
+            throw e;
+          }
+          // The master is too old to assess a model.
+          return ClassAccuracy.of(result, names);
+        }
       }
 
       @Override

@@ -109,7 +109,7 @@ final class AssessmentCard {
     }
     offer(Tab.COLUMNS, !assessment.importance().isEmpty());
     columns.show(assessment.importance(), run.scoreMetric());
-    showClasses(run, assessment.classes());
+    showClasses(run, assessment);
     showItems(assessment);
     tabs.keySet().stream()
         .filter(tab -> button(tab).isVisible())
@@ -117,12 +117,10 @@ final class AssessmentCard {
         .ifPresent(this::select);
   }
 
-  private void showClasses(RunView run, List<ClassFigures> figures) {
-    offer(Tab.CLASSES, !figures.isEmpty());
-    classes.show(figures);
-    List<List<Integer>> counts = Objects.requireNonNull(run.result()).confusion();
-    offer(Tab.CONFUSION, !figures.isEmpty() && !counts.isEmpty());
-    confusion.show(run.runId(), counts, figures.stream().map(ClassFigures::name).toList());
+  private void showClasses(RunView run, Assessment assessment) {
+    boolean hasClasses = offer(Tab.CLASSES, !assessment.classes().isEmpty());
+    classes.show(assessment.classes());
+    offer(Tab.CONFUSION, hasClasses && confusion.show(run, assessment));
   }
 
   void showItems(Assessment assessment) {

@@ -1,5 +1,14 @@
 package io.trainyard.desktop.page.result;
 
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.AssessedItem.Place;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
@@ -16,7 +25,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /**
- * The confusion matrix of a run, and beside it the test items behind the selected cell. Use it on
+ * The confusion matrix of a run, and beside it some items of the selected cell. It counts the items of the verdict or, if the assessment has no matrix, the test items. Use it on
  * the JavaFX thread.
  */
 final class ConfusionView extends HBox {
@@ -30,6 +39,8 @@ final class ConfusionView extends HBox {
   private final ConfusionMatrixView matrix;
   private final AssessedItemsView items;
   private String runId = "";
+  private String dataset = "";
+  private List<ConfusionCell> cells = List.of();
   private int requests;
 
   ConfusionView(PageContext context) {
@@ -52,47 +63,71 @@ final class ConfusionView extends HBox {
     matrix.colours(palette.colour("success"), palette.colour("danger"));
   }
 
-  void show(String run, List<List<Integer>> counts, List<String> names) {
-    runId = run;
+  /** Returns whether there is a matrix. */
+  boolean show(RunView run, Assessment assessment) {
+    Optional<List<List<Integer>>> ofVerdict = assessment.confusionMatrix();
+    List<List<Integer>> counts = ofVerdict.orElse(Objects.requireNonNull(run.result()).confusion());
+    long counted = counts.stream().flatMap(List::stream).mapToLong(Integer::longValue).sum();
+    runId = run.runId();
+    dataset = Objects.requireNonNullElse(run.datasetId(), run.dataset());
+    cells = ofVerdict.isPresent() ? assessment.confusion() : List.of();
     requests++;
-    items.show(texts.get("run.confusion.hint"), List.of());
+    String hint = cells.isEmpty() ? "run.confusion.ofTest" : "run.confusion.ofVerdict";
+    items.show(texts.get(hint, counted) + " " + texts.get("run.confusion.hint"), List.of());
     matrix.setMaxHeight(MAX_CELL_HEIGHT * counts.size());
     matrix.show(counts);
-    matrix.showNames(names);
+    matrix.showNames(assessment.classes().stream().map(ClassFigures::name).toList());
+    return !counts.isEmpty();
   }
 
   private void loadItems(int actual, int predicted, String cell) {
-    String run = runId;
+    String from = dataset;
+    Supplier<List<Place>> places = places(actual, predicted);
     String answer = matrix.nameOf(predicted);
     int request = ++requests;
     items.show(texts.get("run.confusion.loading", cell), List.of());
     context.start(
-        BackgroundTask.unlisted(cell, progress -> find(run, actual, predicted, answer))
+        BackgroundTask.unlisted(cell, progress -> find(from, places.get(), answer))
             .onSuccess((List<AssessedItem> found) -> answer(request, cell, found))
             .onFailure(
                 failure ->
                     answer(request, FailureMessage.of(texts, failure).happened(), List.of())));
   }
 
+  /** The supplier may block. */
+  private Supplier<List<Place>> places(int actual, int predicted) {
+    String run = runId;
+    if (cells.isEmpty()) {
+      return () ->
+          client().models().testItems(run, actual, predicted).positions().stream()
+              .map(index -> new Place(TEST, index, null))
+              .toList();
+    }
+    List<Place> examples =
+        cells.stream()
+            .filter(cell -> cell.actual() == actual && cell.predicted() == predicted)
+            .flatMap(cell -> cell.examples().stream())
+            .toList();
+    return () -> examples;
+  }
+
   /** Only items that are asked for by position have their file names and cells. */
-  private List<AssessedItem> find(String run, int actual, int predicted, String answer) {
-    TrainyardClient client = context.connection().client();
-    SampleList found = client.models().testItems(run, actual, predicted);
-    List<Long> positions = found.positions();
-    List<ItemSample> whole =
-        positions.isEmpty()
-            ? List.of()
-            : client.datasets().items(found.dataset(), TEST, positions).samples();
-    return IntStream.range(0, whole.size())
-        .mapToObj(
-            i ->
-                new AssessedItem(
-                    new AssessedItem.Place(TEST, positions.get(i), whole.get(i)),
-                    whole.get(i).label(),
-                    answer,
-                    null,
-                    List.of()))
-        .toList();
+  private List<AssessedItem> find(String from, List<Place> places, String answer) {
+    List<AssessedItem> found = new ArrayList<>();
+    for (String split : places.stream().map(Place::split).distinct().toList()) {
+      List<Long> positions =
+          places.stream().filter(place -> place.split().equals(split)).map(Place::index).toList();
+      List<ItemSample> whole = client().datasets().items(from, split, positions).samples();
+      for (int i = 0; i < whole.size(); i++) {
+        Place place = new Place(split, positions.get(i), whole.get(i));
+        found.add(new AssessedItem(place, whole.get(i).label(), answer, null, List.of()));
+      }
+    }
+    return found;
+  }
+
+  private TrainyardClient client() {
+    return context.connection().client();
   }
 
   /** The user may have selected another cell meanwhile. */

@@ -1,5 +1,8 @@
 package io.trainyard.cli.run;
 
+import java.util.Optional;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
@@ -40,16 +43,16 @@ final class RunDetailsPrinter {
   private final TerminalOutput commandOutput;
   private final TimeFormat timeFormat;
   private final String dataset;
-  private final List<String> classNames;
+  private final @Nullable Assessment assessment;
 
   /**
    * @param dataset the name of its dataset
-   * @param classNames names of the classes of its dataset; may be empty
+   * @param assessment null without a result
    */
-  RunDetailsPrinter(RunView run, CommandContext context, String dataset, List<String> classNames) {
+  RunDetailsPrinter(RunView run, CommandContext context, String dataset, @Nullable Assessment assessment) {
     this.run = run;
     this.dataset = dataset;
-    this.classNames = List.copyOf(classNames);
+    this.assessment = assessment;
     this.commandOutput = context.terminal();
     this.timeFormat = new TimeFormat(context.clock());
   }
@@ -193,7 +196,7 @@ final class RunDetailsPrinter {
     workers(workers == null ? null : RunWorkersText.of(workers));
     line("model id", result.modelId());
     line("size", text.size(run.hyperparameters().folds()));
-    confusion(result.confusion());
+    confusion(Objects.requireNonNull(assessment), result);
   }
 
   /** Only runs with several workers have details. */
@@ -211,12 +214,15 @@ final class RunDetailsPrinter {
     return result.bestEpoch() == null ? "last epoch" : "best epoch, " + result.bestEpoch();
   }
 
-  private void confusion(List<List<Integer>> counts) {
+  private void confusion(Assessment of, RunResult result) {
+    Optional<List<List<Integer>>> ofVerdict = of.confusionMatrix();
+    List<List<Integer>> counts = ofVerdict.orElse(result.confusion());
     if (counts.isEmpty() || counts.size() > ConfusionText.MOST_CLASSES) {
       return;
     }
     commandOutput.print("");
-    commandOutput.print("Test items by actual class (rows) and predicted class (columns):");
+    commandOutput.print((ofVerdict.isPresent() ? "Held-out" : "Test") + " items by actual class (rows) and predicted class (columns):");
+    List<String> classNames = of.classes().stream().map(ClassFigures::name).toList();
     ConfusionText.of(counts, classNames).lines(commandOutput.style()).forEach(commandOutput::print);
   }
 

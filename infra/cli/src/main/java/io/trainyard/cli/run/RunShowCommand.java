@@ -1,5 +1,6 @@
 package io.trainyard.cli.run;
 
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
@@ -34,17 +35,17 @@ public final class RunShowCommand extends ClusterCommand {
       context.terminal().printJson(view);
     } else {
       String dataset = DatasetNames.load(client.datasets(), Stream.of(view.dataset())).of(view);
-      List<String> classNames = List.of();
+      Assessment assessment = null;
       RunResult result = view.result();
       if (result != null) {
         AssessmentPrinter verdict = AssessmentPrinter.of(context, view, result);
         verdict.print();
-        classNames = verdict.assessment().classes().stream().map(ClassFigures::name).toList();
-        if (classNames.size() == 2) {
-          printThreshold(view.runId(), classNames.get(1));
+        assessment = verdict.assessment();
+        if (assessment.classes().size() == 2) {
+          printThreshold(view.runId(), assessment.classes().get(1).name());
         }
       }
-      new RunDetailsPrinter(view, context, dataset, classNames).print();
+      new RunDetailsPrinter(view, context, dataset, assessment).print();
     }
     return ExitCode.OK;
   }

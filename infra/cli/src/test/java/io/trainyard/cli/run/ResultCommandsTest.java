@@ -65,6 +65,8 @@ class ResultCommandsTest {
             "On 1,000 held-out items:",
             "CLASS   ITEMS  PRECISION  RECALL",
             "left      120     85.7 %  40.0 %");
+    assertThat(cluster.out())
+        .containsPattern("Held-out items by actual class.*\\R.*\\R0 left +48 +72\\R1 stayed +8 +872");
   }
 
   @Test

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Precision and recall of each class, and the confusion matrix. */
-record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion) {
+/** Precision and recall of each class, and the confusion matrix of the verdict's items or else of the test items. */
+record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boolean ofVerdict) {
   /** More columns do not fit on a page. */
   private static final int MOST_IN_MATRIX = 20;
 
@@ -43,13 +43,13 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion) {
 
   @Nullable Matrix matrix() {
     int size = all.size();
-    Estimate ofTest = Estimate.ofConfusion(confusion);
-    if (ofTest == null || size > MOST_IN_MATRIX || confusion.size() != size) {
+    Estimate counted = Estimate.ofConfusion(confusion);
+    if (counted == null || size > MOST_IN_MATRIX || confusion.size() != size) {
       return null;
     }
     int longest = all.stream().mapToInt(one -> one.name().length()).max().orElseThrow();
     return new Matrix(
-        Words.amount((double) ofTest.items()),
+        Words.amount((double) counted.items()),
         size,
         longest * size > MOST_LETTERS_ACROSS,
         IntStream.range(0, size).mapToObj(this::row).toList());

@@ -1,5 +1,7 @@
 package io.trainyard.node.report;
 
+import java.util.Optional;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ColumnImportance;
@@ -45,8 +47,11 @@ record ReportPage(ReportContent content, String version) {
   }
 
   @Nullable ClassSection classes() {
-    List<ClassFigures> classes = content.assessment().classes();
-    return classes.isEmpty() ? null : new ClassSection(classes, content.result().confusion());
+    Assessment assessment = content.assessment();
+    Optional<List<List<Integer>>> ofVerdict = assessment.confusionMatrix();
+    return assessment.classes().isEmpty()
+        ? null
+        : new ClassSection(assessment.classes(), ofVerdict.orElse(content.result().confusion()), ofVerdict.isPresent());
   }
 
   @Nullable ThresholdSection threshold() {
