@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param calibrated turns the outputs of the networks into the probabilities of the model
  */
 record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) implements Judge {
-  /** A label is doubtful if another class is so many times as probable. */
+  /** A label is only doubtful if another class is so many times as probable. */
   private static final double DOUBTFUL_ODDS = 2;
 
   private static final Comparator<OfClass> SUREST_FIRST =
@@ -102,8 +102,10 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
 
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
+    double guessed = estimate(heldOut, heldOut.size()).baseline();
+    double sure = ClassOverlap.sureFrom(own(heldOut), 1 - guessed);
     return wrong(answers)
-        .filter(one -> one.ofPredicted() >= DOUBTFUL_ODDS * one.ofActual())
+        .filter(one -> one.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * one.ofActual()))
         .map(JudgedAnswer.class::cast);
   }
 

@@ -30,6 +30,9 @@ record NumberJudge(NumberLabel number) implements Judge {
    */
   private static final double DOUBTFUL_RESIDUAL = 3;
 
+  /** The model can tell a label if it leaves at most this share of the residual of guessing. */
+  private static final double EXPLAINED = 0.5;
+
   @Override
   public OfNumber judge(Position position, double label, float[] outputs) {
     NumberLabel.Targets targets = number.targets();
@@ -89,11 +92,25 @@ record NumberJudge(NumberLabel number) implements Judge {
 
   @Override
   public Stream<JudgedAnswer> doubtful(List<JudgedAnswer> answers, List<JudgedAnswer> heldOut) {
-    List<OfNumber> sorted = largestFirst(answers, OfNumber::residual).toList();
-    return sorted.stream()
-        .filter(
-            one -> one.residual() > DOUBTFUL_RESIDUAL * sorted.get(sorted.size() / 10).residual())
+    double usual = exceededByOneIn(10, heldOut, OfNumber::residual);
+    boolean explained = usual <= EXPLAINED * exceededByOneIn(10, heldOut, this::residualOfGuessing);
+    // An uncertain outcome can have a long tail, so only a number far beyond that tail counts.
+    double limit =
+        DOUBTFUL_RESIDUAL * (explained ? usual : exceededByOneIn(100, heldOut, OfNumber::residual));
+    return largestFirst(answers, OfNumber::residual)
+        .filter(one -> one.residual() > limit)
         .map(JudgedAnswer.class::cast);
+  }
+
+  private static double exceededByOneIn(
+      int many, List<JudgedAnswer> answers, ToDoubleFunction<OfNumber> size) {
+    double[] sizes = own(answers).stream().mapToDouble(size).sorted().toArray();
+    return sizes[Math.max(0, sizes.length - 1 - Math.max(1, sizes.length / many))];
+  }
+
+  private double residualOfGuessing(OfNumber answer) {
+    NumberLabel.Targets targets = number.targets();
+    return Math.abs(targets.answerFor(answer.actual()) - targets.answerFor(number.median()));
   }
 
   @Override

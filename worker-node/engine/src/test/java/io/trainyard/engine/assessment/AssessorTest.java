@@ -109,7 +109,7 @@ class AssessorTest {
             (x, random) ->
                 random.nextInt(200) == 0 ? 1200 : 500 + 80 * x[0] + 10 * random.nextGaussian());
 
-    Assessment assessment = training.assess();
+    Assessment assessment = training.sizes(400, 1000).assess();
 
     assertThat(assessment.doubtfulLabels().items())
         .isNotEmpty()
@@ -121,7 +121,11 @@ class AssessorTest {
   @Test
   void theFirstMistakesShowEachKind() throws IOException {
     List<AssessedItem> mistakes =
-        SampleTraining.table(2, 2, SampleTraining.clusters(2, 1)).assess().mistakes().items();
+        SampleTraining.table(2, 2, SampleTraining.clusters(2, 1))
+            .sizes(400, 800)
+            .assess()
+            .mistakes()
+            .items();
 
     assertThat(mistakes)
         .hasSize(100)

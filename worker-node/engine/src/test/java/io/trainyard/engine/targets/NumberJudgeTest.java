@@ -9,18 +9,35 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NumberJudgeTest {
+  private static final Judge JUDGE =
+      new NumberJudge(
+          new NumberLabel(
+              0,
+              new NumberLabel.Levels(0, 100, 50, 20),
+              new NumberLabel.Targets(0, 100, null, 50, 5)));
+
   @Test
   void ofALabelThatIsMostlyZeroOnlyAWildValueIsDoubtful() {
     List<JudgedAnswer> answers =
         IntStream.range(0, 100).mapToObj(i -> offBy(i, i == 0 ? 9 : i < 30 ? 0.5 : 0.001)).toList();
 
-    NumberLabel label =
-        new NumberLabel(
-            0,
-            new NumberLabel.Levels(0, 100, 50, 20),
-            new NumberLabel.Targets(0, 100, null, 50, 5));
+    assertThat(JUDGE.doubtful(answers, answers)).containsExactly(answers.get(0));
+  }
 
-    assertThat(new NumberJudge(label).doubtful(answers, answers)).containsExactly(answers.get(0));
+  @Test
+  void ofAnUncertainOutcomeOnlyANumberBeyondItsLongTailIsDoubtful() {
+    float[] median = {-10};
+    List<JudgedAnswer> answers =
+        IntStream.range(0, 500)
+            .mapToObj(
+                i ->
+                    JUDGE.judge(
+                        new Position(Split.TEST, i),
+                        i == 0 ? 5000 : 50 * Math.exp(-i / 20.0),
+                        median))
+            .toList();
+
+    assertThat(JUDGE.doubtful(answers, answers)).containsExactly(answers.get(0));
   }
 
   private static JudgedAnswer offBy(int index, double residual) {

@@ -1,0 +1,57 @@
+package io.trainyard.engine.targets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.data.item.Split;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClassJudgeTest {
+  private static final int ITEMS = 2000;
+  private static final Judge JUDGE = new ClassJudge(List.of("no", "yes"), UnaryOperator.identity());
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2.5, 0", "2.5, -3", "2, 1"})
+  void anUncertainOutcomeHasNoDoubtfulLabels(double separation, double bias) {
+    List<JudgedAnswer> answers = answers(separation, bias, 0);
+
+    assertThat(JUDGE.worst(answers)).hasSizeGreaterThan(ITEMS / 10);
+    assertThat(JUDGE.doubtful(answers, answers)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 0, 60", "20, 0, 10", "40, 0, 240", "80, -130, 60"})
+  void flippedLabelsOfSeparatedClassesAreFound(double separation, double bias, int flipped) {
+    List<JudgedAnswer> answers = answers(separation, bias, flipped);
+
+    List<JudgedAnswer> doubtful = JUDGE.doubtful(answers, answers).toList();
+
+    assertThat(doubtful.stream().filter(one -> isFlipped(one.position().index(), flipped)).count())
+        .isGreaterThan(flipped * 2L / 3)
+        .isGreaterThan(doubtful.size() * 2L / 3);
+  }
+
+  private static boolean isFlipped(long index, int flipped) {
+    return index * flipped % ITEMS < flipped;
+  }
+
+  /** The answers of a calibrated model. */
+  private static List<JudgedAnswer> answers(double separation, double bias, int flipped) {
+    Random random = new Random(1);
+    double noise = (double) flipped / ITEMS;
+    return IntStream.range(0, ITEMS)
+        .mapToObj(
+            i -> {
+              double chance = 1 / (1 + Math.exp(-bias - separation * random.nextGaussian()));
+              boolean yes = (random.nextDouble() < chance) != isFlipped(i, flipped);
+              float answer = (float) (noise + (1 - 2 * noise) * chance);
+              return JUDGE.judge(
+                  new Position(Split.TEST, i), yes ? 1 : 0, new float[] {1 - answer, answer});
+            })
+        .toList();
+  }
+}
