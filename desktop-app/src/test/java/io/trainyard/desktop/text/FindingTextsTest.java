@@ -57,6 +57,7 @@ class FindingTextsTest {
           of(
               "diese 200 Elemente würden wohl helfen: Mit allen statt der Hälfte sinkt der Fehler eines Nächste-Nachbarn-Modells um 17 %",
               200, 17);
+      case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
     };
   }

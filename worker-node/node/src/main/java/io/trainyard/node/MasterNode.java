@@ -112,7 +112,10 @@ final class MasterNode {
             models,
             stores.predictions(),
             new AssessmentService(
-                shared.journal()::registry, shared.blobs()::copyTo, datasets::items),
+                shared.journal()::registry,
+                shared.blobs()::copyTo,
+                datasets::items,
+                id -> datasets.find(id).warnings()),
             encoders,
             new WorkerService(shared.journal(), core),
             stores.auditor(runs),

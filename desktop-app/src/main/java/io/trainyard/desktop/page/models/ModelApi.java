@@ -1,10 +1,9 @@
 package io.trainyard.desktop.page.models;
 
-import java.net.HttpURLConnection;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -15,6 +14,7 @@ import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -110,7 +110,8 @@ interface ModelApi {
       private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
         try {
           return client.get().models().assessment(runId, 0, 0).classes().stream()
-              .map(one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
+              .map(
+                  one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
               .toList();
         } catch (TrainyardException e) {
           if (e.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {

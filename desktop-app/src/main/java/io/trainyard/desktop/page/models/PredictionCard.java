@@ -151,7 +151,9 @@ final class PredictionCard extends VBox {
       // Until there is a question, the space shows how good the answers will be.
       bars.show(classes);
       bars.setVisible(true);
-      hint.setText(texts.get("models.accuracyByClass", classes.stream().mapToLong(ClassAccuracy::items).sum()));
+      hint.setText(
+          texts.get(
+              "models.accuracyByClass", classes.stream().mapToLong(ClassAccuracy::items).sum()));
     }
     awaitAnswer();
   }

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.desktop.control.Buttons;
@@ -13,7 +12,6 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -1,32 +1,30 @@
 package io.trainyard.desktop.page.result;
 
-import java.util.ArrayList;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
-import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.AssessedItem.Place;
-import io.trainyard.contract.score.ClassFigures;
-import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.AssessedItem.Place;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ThemePalette;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /**
- * The confusion matrix of a run, and beside it some items of the selected cell. It counts the items of the verdict or, if the assessment has no matrix, the test items. Use it on
- * the JavaFX thread.
+ * The confusion matrix of a run, and beside it some items of the selected cell. It counts the items
+ * of the verdict or, if the assessment has no matrix, the test items. Use it on the JavaFX thread.
  */
 final class ConfusionView extends HBox {
   private static final double PART_WIDTH = 360;

@@ -53,7 +53,12 @@ public final class ResultView extends VBox {
 
   private void showAssessment(boolean first, Assessment assessment) {
     if (first) {
-      evidence.show(Objects.requireNonNull(run), assessment);
+      RunView shown = Objects.requireNonNull(run);
+      // The master adds what it knows about the dataset to the findings of the run.
+      if (!assessment.findings().isEmpty()) {
+        verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
+      }
+      evidence.show(shown, assessment);
     } else {
       evidence.showItems(assessment);
     }
@@ -62,7 +67,8 @@ public final class ResultView extends VBox {
   private void apply(Remedy remedy) {
     if (remedy.action().equals(Remedy.INSPECT)) {
       evidence.openMistakes();
-    } else if (remedy.action().equals(Remedy.ADD_DATA)) {
+    } else if (remedy.action().equals(Remedy.ADD_DATA)
+        || remedy.action().equals(Remedy.LEAVE_OUT)) {
       context.navigation().open(PageName.DATASETS);
     } else if (!viewModel.busy().get()) {
       viewModel.train(remedy);

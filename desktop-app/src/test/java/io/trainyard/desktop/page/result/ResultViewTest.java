@@ -2,6 +2,9 @@ package io.trainyard.desktop.page.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -116,6 +119,28 @@ class ResultViewTest {
     press("Start the proposed run");
 
     assertThat(window.opened()).containsExactly("better");
+  }
+
+  @Test
+  void aColumnThatGivesTheLabelAwayStandsBeforeTheEstimate() throws Exception {
+    Finding leak =
+        FindingCode.LABEL_GIVEN_AWAY.with(new Remedy(Remedy.LEAVE_OUT, Map.of()), "bill", "");
+    show(Language.ENGLISH, assessment(GOOD).withFindings(List.of(leak)));
+
+    assertThat(texts().get(0)).startsWith("The label follows from bill.");
+    assertThat(view.lookup(".verdict-card").getStyleClass()).contains("warning");
+  }
+
+  @Test
+  void theConfusionMatrixHasTheItemsOfTheVerdict() throws Exception {
+    byte[] golden = Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow();
+    show(Language.ENGLISH, Json.read(golden, Assessment.class));
+
+    press("Confusion");
+
+    assertThat(texts())
+        .containsSubsequence("48", "72", "8", "872")
+        .anyMatch(text -> text.startsWith("The 1,000 items of the verdict."));
   }
 
   @Test

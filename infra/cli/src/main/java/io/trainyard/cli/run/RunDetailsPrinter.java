@@ -1,8 +1,5 @@
 package io.trainyard.cli.run;
 
-import java.util.Optional;
-import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
@@ -27,12 +24,15 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.contract.telemetry.LogLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the details of a run. */
@@ -49,7 +49,8 @@ final class RunDetailsPrinter {
    * @param dataset the name of its dataset
    * @param assessment null without a result
    */
-  RunDetailsPrinter(RunView run, CommandContext context, String dataset, @Nullable Assessment assessment) {
+  RunDetailsPrinter(
+      RunView run, CommandContext context, String dataset, @Nullable Assessment assessment) {
     this.run = run;
     this.dataset = dataset;
     this.assessment = assessment;
@@ -221,7 +222,9 @@ final class RunDetailsPrinter {
       return;
     }
     commandOutput.print("");
-    commandOutput.print((ofVerdict.isPresent() ? "Held-out" : "Test") + " items by actual class (rows) and predicted class (columns):");
+    commandOutput.print(
+        (ofVerdict.isPresent() ? "Held-out" : "Test")
+            + " items by actual class (rows) and predicted class (columns):");
     List<String> classNames = of.classes().stream().map(ClassFigures::name).toList();
     ConfusionText.of(counts, classNames).lines(commandOutput.style()).forEach(commandOutput::print);
   }

@@ -1,6 +1,5 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.contract.score.Assessment;
 import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
@@ -9,8 +8,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.ClassFigures;
-import java.util.List;
+import io.trainyard.contract.score.Assessment;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;

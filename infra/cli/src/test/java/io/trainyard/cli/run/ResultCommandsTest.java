@@ -66,7 +66,8 @@ class ResultCommandsTest {
             "CLASS   ITEMS  PRECISION  RECALL",
             "left      120     85.7 %  40.0 %");
     assertThat(cluster.out())
-        .containsPattern("Held-out items by actual class.*\\R.*\\R0 left +48 +72\\R1 stayed +8 +872");
+        .containsPattern(
+            "Held-out items by actual class.*\\R.*\\R0 left +48 +72\\R1 stayed +8 +872");
   }
 
   @Test

@@ -25,6 +25,7 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
 
   /** Whether users should read it before the estimate. */
   public boolean leadsTheVerdict() {
-    return code.equals(FindingCode.WEAKER_MODEL.name());
+    return code.equals(FindingCode.WEAKER_MODEL.name())
+        || code.equals(FindingCode.LABEL_GIVEN_AWAY.name());
   }
 }

@@ -35,7 +35,12 @@ public enum FindingCode {
    * The master had no way to the weights of the encoder that it would have chosen (that encoder).
    * This one stands before the estimate: see {@link Finding#leadsTheVerdict}.
    */
-  WEAKER_MODEL;
+  WEAKER_MODEL,
+  /**
+   * The dataset has columns that determine the label (their names, the options that leave them
+   * out). It stands before the estimate, too, and only in an assessment.
+   */
+  LABEL_GIVEN_AWAY;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

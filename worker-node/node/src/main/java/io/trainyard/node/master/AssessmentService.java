@@ -4,6 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.ModelFile;
@@ -17,8 +18,12 @@ import java.io.OutputStream;
 import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads assessments from model files, and adds the items that they refer to. Thread-safe. */
 public final class AssessmentService implements Assessments {
@@ -26,19 +31,25 @@ public final class AssessmentService implements Assessments {
   private final Supplier<RunRegistry> registry;
   private final StoredModelLoader.Blobs blobs;
   private final AssessedItemLoader.Items items;
+  private final Function<String, List<String>> warnings;
 
   /** Users page through one assessment. Soft, because it can have many mistakes. */
   private volatile SoftReference<Stored> last = new SoftReference<>(null);
 
   private record Stored(RunResult result, String datasetId, Assessment assessment) {}
 
+  /**
+   * @param warnings those of a dataset; throws DATASET_NOT_FOUND
+   */
   public AssessmentService(
       Supplier<RunRegistry> registry,
       StoredModelLoader.Blobs blobs,
-      AssessedItemLoader.Items items) {
+      AssessedItemLoader.Items items,
+      Function<String, List<String>> warnings) {
     this.registry = registry;
     this.blobs = blobs;
     this.items = items;
+    this.warnings = warnings;
   }
 
   @Override
@@ -62,11 +73,23 @@ public final class AssessmentService implements Assessments {
       ModelProvenance provenance = ModelFile.readProvenance(copy);
       Assessment stored =
           ModelFile.readAttachment(copy, Attachment.ASSESSMENT, Assessment.class)
-              .map(found -> found.withFindings(result.findings()))
               .orElseGet(() -> Assessment.of(result, provenance.labels()));
-      return new Stored(result, provenance.datasetId(), stored);
+      List<Finding> findings =
+          Stream.concat(leak(provenance.datasetId()).stream(), result.findings().stream()).toList();
+      return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
     } finally {
       Files.delete(copy);
+    }
+  }
+
+  private Optional<Finding> leak(String dataset) {
+    try {
+      return LeakFinding.of(warnings.apply(dataset));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
     }
   }
 

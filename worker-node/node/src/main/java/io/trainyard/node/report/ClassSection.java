@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Precision and recall of each class, and the confusion matrix of the verdict's items or else of the test items. */
+/**
+ * Precision and recall of each class, and the confusion matrix of the verdict's items or else of
+ * the test items.
+ */
 record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boolean ofVerdict) {
   /** More columns do not fit on a page. */
   private static final int MOST_IN_MATRIX = 20;

@@ -1,9 +1,7 @@
 package io.trainyard.node.report;
 
-import java.util.Optional;
-import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.AssessedItem;
-import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.ThresholdCurve;
@@ -12,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +50,10 @@ record ReportPage(ReportContent content, String version) {
     Optional<List<List<Integer>>> ofVerdict = assessment.confusionMatrix();
     return assessment.classes().isEmpty()
         ? null
-        : new ClassSection(assessment.classes(), ofVerdict.orElse(content.result().confusion()), ofVerdict.isPresent());
+        : new ClassSection(
+            assessment.classes(),
+            ofVerdict.orElse(content.result().confusion()),
+            ofVerdict.isPresent());
   }
 
   @Nullable ThresholdSection threshold() {

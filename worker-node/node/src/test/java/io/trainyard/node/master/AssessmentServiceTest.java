@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,7 @@ class AssessmentServiceTest {
           new PhaseTimes(0, 1, 0, 0, 0));
 
   private final RunScenario scenario = new RunScenario();
+  private Supplier<List<String>> warnings = List::of;
 
   @Test
   void anOlderModelHasWhatItsConfusionMatrixTells() throws IOException {
@@ -82,6 +85,23 @@ class AssessmentServiceTest {
   }
 
   @Test
+  void theVerdictBeginsWithColumnsThatGiveTheLabelAway(@TempDir Path folder) throws IOException {
+    warnings =
+        () ->
+            List.of(
+                ImportNote.SPLIT_BY_ORDER.sentence(),
+                ImportNote.LABEL_GIVEN_AWAY.sentence("bill", "7", "dog", "bill=left-out"),
+                ImportNote.LABEL_DETERMINED.sentence("a, b", "a=left-out --column b=left-out"));
+
+    Assessment assessment = assessed(folder, AssessmentServiceTest::named).assessment("run", 0, 0);
+
+    assertThat(assessment.verdict())
+        .startsWith("The label follows from bill, a, b. Is that known")
+        .contains("--column bill=left-out --column a=left-out --column b=left-out. Expect about");
+    assertThat(assessment.findings()).endsWith(FINDING);
+  }
+
+  @Test
   void aPageOfEachListGetsItsItems(@TempDir Path folder) throws IOException {
     Assessment assessment = assessed(folder, AssessmentServiceTest::named).assessment("run", 2, 1);
 
@@ -99,6 +119,10 @@ class AssessmentServiceTest {
 
   @Test
   void withoutItsDatasetItHasPositionsOnly(@TempDir Path folder) throws IOException {
+    warnings =
+        () -> {
+          throw new TrainyardException(ErrorCode.DATASET_NOT_FOUND, "It is gone.");
+        };
     Assessment assessment =
         assessed(folder, failing(ErrorCode.DATASET_NOT_FOUND)).assessment("run", 1, 0);
 
@@ -138,7 +162,8 @@ class AssessmentServiceTest {
           out.write(file);
           return true;
         },
-        items);
+        items,
+        id -> warnings.get());
   }
 
   private static AssessedItem mistake(int index) {
