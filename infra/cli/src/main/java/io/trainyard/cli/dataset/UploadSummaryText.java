@@ -130,7 +130,10 @@ final class UploadSummaryText {
     boolean few = column.values().size() == column.distinct() && column.distinct() <= VALUES_SHOWN;
     return column.name()
         + " ("
-        + (few ? String.join(", ", column.values()) : column.distinct() + " values")
+        + (few
+            ? String.join(", ", column.values())
+            : column.distinct()
+                + (column.distinct() < ColumnPreview.MAX_COUNTED ? " values" : " or more values"))
         + ")";
   }
 

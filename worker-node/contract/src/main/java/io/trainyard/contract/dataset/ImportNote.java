@@ -33,6 +33,9 @@ public enum ImportNote {
   READ_AS,
   GAP_NUMBER,
   GAP_TEXTS,
+  VALUES_RARE,
+  VALUES_COUNTLESS,
+  CODES_AS_NUMBERS,
 
   CLASSES_ONLY_TESTED,
   CLASS_WITH_ONE_ITEM,
@@ -102,14 +105,22 @@ public enum ImportNote {
   COLUMN_COUNTS_ROWS,
   COLUMN_LIKE_ID,
   COLUMN_GROUPS,
+  /** Only older masters say this. */
   COLUMN_LONG_TEXTS,
   COLUMN_DIFFERENT_TEXTS,
+  COLUMN_COUNTLESS_TEXTS,
+  COLUMN_LONG_CELLS,
+  COLUMN_MANY_IDS,
+  COLUMN_NO_ROOM,
 
   /** This and the following say why an item is invalid, after its place. */
   CELL_FILLED,
   CELL_EMPTY,
   CELL_UNREADABLE,
   CELL_UNKNOWN,
+  CELL_RARE,
+  CELL_WITH_ZONE,
+  CELL_WITHOUT_ZONE,
   CELL_WITHOUT_TEXT,
   CELL_TEXT_CUT,
   FAULT_CELLS,

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A column of a table that a network learns from. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
@@ -96,13 +97,25 @@ public sealed interface InputColumn {
    * @param values the values that have a number of their own, in the order of these numbers
    * @param fill the value for an empty cell: the most frequent one, or an empty text if gaps are a
    *     value of their own
+   * @param rareValues whether the training rows had further values, too rare to be listed
    */
   record CategoryInput(
-      String name, List<String> values, String fill, List<String> gaps, String example)
+      String name,
+      List<String> values,
+      String fill,
+      List<String> gaps,
+      String example,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean rareValues)
       implements InputColumn {
     public CategoryInput {
       gaps = List.copyOf(gaps);
       values = List.copyOf(values);
+    }
+
+    /** Creates a column that lists all its values. */
+    public CategoryInput(
+        String name, List<String> values, String fill, List<String> gaps, String example) {
+      this(name, values, fill, gaps, example, null);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.data.table.column.WordSurvey;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -8,18 +11,20 @@ import java.util.stream.IntStream;
  * Chooses the words of a category that get an input each; all others count as one other value.
  *
  * @param most of a column, if the further words are frequent
+ * @param mostIfAll of a column of over 1,000 words, if all its frequent ones then have an input
  */
-record CategoryValues(int most) {
+record CategoryValues(int most, int mostIfAll) {
   /** So many words get an input however rare they are. */
   static final int USUAL = 100;
-
-  private static final int FREQUENT = 3;
 
   /** The numbers that the further words may add to all rows together: 100 MB. */
   private static final long FURTHER_NUMBERS = 25_000_000;
 
   /** What they may add to one row, so that the network stays small. */
   private static final int FURTHER_INPUTS = 2000;
+
+  /** So many times the room is worth it if no frequent word is lost. */
+  private static final int ROOM_FOR_ALL = 4;
 
   /**
    * Shares the room among columns.
@@ -28,19 +33,31 @@ record CategoryValues(int most) {
    */
   static CategoryValues of(long rows, long large) {
     long further = Math.min(FURTHER_INPUTS, FURTHER_NUMBERS / Math.max(1, rows));
-    return new CategoryValues(USUAL + (int) (further / Math.max(1, large)));
+    int share = (int) (further / Math.max(1, large));
+    return new CategoryValues(USUAL + share, USUAL + ROOM_FOR_ALL * share);
   }
 
-  /** The most frequent first; at least one. */
-  List<String> choose(List<String> words, long[] counts) {
+  /** How many of the frequent words get an input. */
+  int frequent(long[] counts) {
+    int frequent =
+        (int) Arrays.stream(counts).filter(count -> count >= WordSurvey.FREQUENT).count();
+    boolean all = counts.length > ColumnPreview.MAX_COUNTED && frequent <= mostIfAll;
+    return all ? frequent : Math.min(most, frequent);
+  }
+
+  /**
+   * The most frequent first; at least one.
+   *
+   * @param usual how many get an input however rare they are
+   */
+  List<String> choose(List<String> words, long[] counts, int usual) {
     List<Integer> seen =
         IntStream.range(0, counts.length)
             .filter(word -> counts[word] > 0)
             .boxed()
             .sorted(Comparator.comparingLong(word -> -counts[word]))
             .toList();
-    long frequent = seen.stream().filter(word -> counts[word] >= FREQUENT).count();
-    long taken = Math.max(USUAL, Math.min(most, frequent));
+    long taken = Math.max(usual, frequent(counts));
     return seen.isEmpty()
         ? words.subList(0, 1)
         : seen.stream().limit(taken).map(words::get).toList();

@@ -61,7 +61,12 @@ public final class InventedExamples {
   private static InputColumn of(InputColumn input) {
     if (input instanceof CategoryInput words) {
       return new CategoryInput(
-          words.name(), words.values(), words.fill(), words.gaps(), valueOf(words));
+          words.name(),
+          words.values(),
+          words.fill(),
+          words.gaps(),
+          valueOf(words),
+          words.rareValues());
     }
     NumberInput number = (NumberInput) input;
     return new NumberInput(
@@ -119,7 +124,11 @@ public final class InventedExamples {
 
   private static String date(NumberInput column, String order, String usualMark) {
     Matcher mark = DATE_MARK.matcher(column.example());
-    return moment(column)
+    String moment = moment(column);
+    // A prediction tells by the example whether the training data had a time zone.
+    String zone =
+        !TimeZones.isStated(column.example()) ? "" : moment.contains(":") ? "Z" : " 00:00Z";
+    return (moment + zone)
         .replaceFirst(
             "^(\\d+)-(\\d+)-(\\d+)", order.replace("_", mark.find() ? mark.group(1) : usualMark))
         .replace('T', ' ');

@@ -37,6 +37,8 @@ final class PredictionRowNotes {
   private final Map<String, Cells> shares = new LinkedHashMap<>();
 
   private final Map<String, Long> textNotes = new LinkedHashMap<>();
+  private final Map<String, Cells> gapsOfRows = new LinkedHashMap<>();
+  private long rows;
 
   /** The cells of one column with the same fault. */
   private static final class Cells {
@@ -77,6 +79,11 @@ final class PredictionRowNotes {
     }
   }
 
+  void checkZone(NumberInput input, String text) {
+    TimeZones.difference(input, text)
+        .ifPresent(note -> textNotes.merge(note.sentence(input.name()), 1L, Long::sum));
+  }
+
   /** Notes a text that is empty or was cut. */
   void checkText(TextColumn column, String text, String cut) {
     if (text.isEmpty()) {
@@ -87,8 +94,10 @@ final class PredictionRowNotes {
     }
   }
 
-  /** Adds the notes of a further row, except its gaps, which are not unusual in a whole file. */
+  /** Adds the notes of a further row, but its gaps only if they turn out to fill a whole column. */
   void addRow(PredictionRowNotes row) {
+    rows++;
+    addAll(gapsOfRows, row.filled);
     addAll(missing, row.missing);
     addAll(unknown, row.unknown);
     addAll(shares, row.shares);
@@ -110,14 +119,16 @@ final class PredictionRowNotes {
   List<String> sentences() {
     List<String> sentences = new ArrayList<>();
     if (missing.size() > FEW_MISSING) {
-      sentences.add(
-          "There are no columns %s; typical values are used instead."
-              .formatted(Words.some(List.copyOf(missing.keySet()), MISSING_NAMED)));
+      addMissingColumns(/* learnedGaps= */ false, "typical values are used instead", sentences);
+      addMissingColumns(/* learnedGaps= */ true, "they count as empty", sentences);
     } else {
       missing.values().forEach(cells -> sentences.add(counted(missing(cells), cells.count)));
     }
     unknown.values().forEach(cells -> sentences.add(unknown(cells)));
     filled.values().forEach(cells -> sentences.add(counted(filled(cells), cells.count)));
+    gapsOfRows.values().stream()
+        .filter(cells -> rows > 1 && cells.count == rows && !cells.input.learnsFromGaps())
+        .forEach(cells -> sentences.add(counted(filled(cells), rows)));
     shares.values().forEach(cells -> sentences.add(counted(share(cells), cells.count)));
     textNotes.forEach((note, count) -> sentences.add(counted(note, count)));
     int more = sentences.size() - MAX_NOTES;
@@ -129,6 +140,20 @@ final class PredictionRowNotes {
     return first;
   }
 
+  private void addMissingColumns(boolean learnedGaps, String result, List<String> sentences) {
+    List<Cells> columns =
+        missing.values().stream()
+            .filter(cells -> cells.input.learnsFromGaps() == learnedGaps)
+            .toList();
+    List<String> names = columns.stream().map(cells -> cells.input.name()).toList();
+    if (columns.size() == 1) {
+      sentences.add(missing(columns.get(0)));
+    } else if (!columns.isEmpty()) {
+      sentences.add(
+          "There are no columns %s; %s.".formatted(Words.some(names, MISSING_NAMED), result));
+    }
+  }
+
   private static String counted(String sentence, long rows) {
     return rows > 1
         ? sentence.substring(0, sentence.length() - 1) + " (" + rows + " rows)."
@@ -136,8 +161,10 @@ final class PredictionRowNotes {
   }
 
   private static String missing(Cells cells) {
-    return "There is no column %s; %s is used instead."
-        .formatted(cells.input.name(), fill(cells.input));
+    return cells.input.learnsFromGaps()
+        ? "There is no column %s; it counts as empty.".formatted(cells.input.name())
+        : "There is no column %s; %s is used instead."
+            .formatted(cells.input.name(), fill(cells.input));
   }
 
   private static String filled(Cells cells) {
@@ -159,6 +186,12 @@ final class PredictionRowNotes {
           ? ImportNote.CELL_UNREADABLE.sentence(name, cells.first, one(syntax), fill(number))
           : "Column %s has %d cells that are %s, such as \"%s\"; %s is used instead."
               .formatted(name, cells.count, none(syntax), cells.first, fill(number));
+    }
+    if (Boolean.TRUE.equals(((CategoryInput) cells.input).rareValues())) {
+      return cells.count == 1
+          ? ImportNote.CELL_RARE.sentence(name, cells.first)
+          : "Column %s has %d cells with values that the training data had seldom or never, such as \"%s\"."
+              .formatted(name, cells.count, cells.first);
     }
     return cells.count == 1
         ? ImportNote.CELL_UNKNOWN.sentence(name, cells.first)

@@ -189,6 +189,7 @@ public final class PredictionRowPreparer {
       ofRow.addUnknown(inputs.get(input), parsed);
     } else if (inputs.get(input) instanceof NumberInput known) {
       ofRow.checkPercentage(known, value, text);
+      ofRow.checkZone(known, text);
     }
     return value;
   }

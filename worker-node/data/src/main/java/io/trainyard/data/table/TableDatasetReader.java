@@ -154,9 +154,13 @@ public final class TableDatasetReader {
     return toDataset(table, arranging, texts, rows.samples(), warnings);
   }
 
-  private TableScan scan(ProfiledTable table) {
+  private TableScan scan(ProfiledTable table) throws IOException {
     List<TableColumn> columns =
-        ColumnDetection.understand(table.layout(), table.profiles(), withLabelOf(table));
+        ColumnDetection.understand(
+            table.layout(),
+            table.profiles(),
+            withLabelOf(table),
+            () -> table.rows((line, cells) -> {}));
     TableColumn label = classColumn(columns);
     LabelCells labels = new LabelCells(label, label.syntax());
     // Staging reports the ragged rows.
@@ -252,6 +256,7 @@ public final class TableDatasetReader {
             table.delimiter(),
             texts.columns(),
             number);
+    all.addAll(TableWarnings.ofCategories(preparation.inputs(), inputs));
     CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
     return new ParsedDataset(
         DatasetManifest.TABULAR_CLASSIFICATION,

@@ -1,13 +1,17 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.BracketedNote;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnWarnings;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.column.WordSurvey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,6 +53,26 @@ final class TableWarnings {
         .limit(COLUMNS_NAMED)
         .forEach(warnings::add);
     return warnings;
+  }
+
+  /** Says which categories are not simply learned value by value. */
+  static List<String> ofCategories(List<InputColumn> inputs, List<TableColumn> columns) {
+    List<String> warnings = new ArrayList<>();
+    for (int i = 0; i < inputs.size(); i++) {
+      if (inputs.get(i) instanceof CategoryInput input) {
+        addCategory(input, columns.get(i), warnings);
+      }
+    }
+    return warnings.stream().limit(COLUMNS_NAMED).toList();
+  }
+
+  private static void addCategory(CategoryInput input, TableColumn column, List<String> warnings) {
+    WordSurvey survey = column.profile().survey();
+    if (survey.different() > ColumnPreview.MAX_COUNTED
+        && survey.different() > input.words().size()) {
+      ImportNote note = survey.complete() ? ImportNote.VALUES_RARE : ImportNote.VALUES_COUNTLESS;
+      warnings.add(note.sentence(input.name(), survey.different(), input.words().size()));
+    }
   }
 
   /** Says how many lines were skipped; empty for none. */

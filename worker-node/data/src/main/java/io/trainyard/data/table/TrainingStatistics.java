@@ -2,7 +2,6 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
-import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.item.Split;
@@ -33,7 +32,7 @@ final class TrainingStatistics {
   private final double[] means;
   private final double[] squares;
   private final long[] counts;
-  private final long[][] wordCounts;
+  private final CategoryCounts[] words;
   private final double[][] samples;
   private final VaryingParts[] dates;
   private final CategoryValues categories;
@@ -47,21 +46,21 @@ final class TrainingStatistics {
     this.means = new double[size];
     this.squares = new double[size];
     this.counts = new long[size];
-    this.wordCounts = new long[size][];
+    this.words = new CategoryCounts[size];
     this.samples = new double[size][];
     this.sampleStep = Math.max(1, (trainingRows + sampled - 1) / sampled);
     this.dates = new VaryingParts[size];
     for (int i = 0; i < size; i++) {
       NumericColumnFormat syntax = columns.get(i).syntax();
       if (syntax == null) {
-        wordCounts[i] = new long[columns.get(i).words().names().size()];
+        words[i] = new CategoryCounts(columns.get(i));
       } else {
         samples[i] = new double[sampled];
         dates[i] = new VaryingParts(syntax);
       }
     }
     long large =
-        Arrays.stream(wordCounts).filter(n -> n != null && n.length > CategoryValues.USUAL).count();
+        Arrays.stream(words).filter(counted -> counted != null && counted.isLarge()).count();
     this.categories = CategoryValues.of(allRows, large);
   }
 
@@ -99,9 +98,9 @@ final class TrainingStatistics {
     for (int i = 0; i < means.length; i++) {
       double value = row.getDouble();
       counts[i] += Double.isNaN(value) ? 0 : 1;
-      if (wordCounts[i] != null) {
-        if (value >= 0) {
-          wordCounts[i][(int) value]++;
+      if (words[i] != null) {
+        if (!Double.isNaN(value)) {
+          words[i].add((int) value);
         }
         continue;
       }
@@ -122,13 +121,7 @@ final class TrainingStatistics {
     TableColumn column = columns.get(i);
     NumericColumnFormat syntax = column.syntax();
     if (syntax == null) {
-      List<String> values =
-          new ArrayList<>(categories.choose(column.words().names(), wordCounts[i]));
-      if (learnsFromGaps(i) && !values.contains("")) {
-        values.add("");
-      }
-      String fill = learnsFromGaps(i) ? "" : values.get(0);
-      return new CategoryInput(column.name(), values, fill, List.of(), example);
+      return words[i].input(categories, learnsFromGaps(i), example);
     }
     double deviation = counts[i] == 0 ? 0 : Math.sqrt(squares[i] / counts[i]);
     return new NumberInput(

@@ -138,7 +138,8 @@ class PredictionRowPreparerTest {
               "There is no column size; 4.5 is used instead.",
               "Column colour has 2 cells with words that the training data did not have, such as"
                   + " \"violet\".",
-              "Column size has \"big\" instead of a number; 4.5 is used instead.");
+              "Column size has \"big\" instead of a number; 4.5 is used instead.",
+              "Column wild has no value; 0 is used instead (2 rows).");
     }
   }
 

@@ -68,18 +68,22 @@ public final class ColumnSurvey {
     float[] highest = new float[lows.size()];
     for (int column = 0, at = 0; column < lowest.length; column++) {
       InputColumn input = inputs.get(column);
-      boolean open = input instanceof CategoryInput && expectsNewWords(at, input.size());
-      lowest[column] = open ? 0 : -lows.get(column).first;
+      boolean open = input instanceof CategoryInput category && expectsNewWords(at, category);
+      lowest[column] = input instanceof CategoryInput ? (open ? 0 : 1) : -lows.get(column).first;
       highest[column] = highs.get(column).first;
       at += input.size();
     }
     return new ColumnRanges(lowest, highest, slack());
   }
 
-  /** Good and Turing: a new word is as likely as one that occurred once. */
-  private boolean expectsNewWords(int from, int words) {
-    return Arrays.stream(ones, from, from + words).filter(count -> count == 1).count()
-        > NEW_WORDS * rows;
+  /**
+   * Good and Turing: a new word is as likely as one that occurred once. Words without an input look
+   * like new ones.
+   */
+  private boolean expectsNewWords(int from, CategoryInput column) {
+    int to = from + column.values().size();
+    long repeated = Arrays.stream(ones, from, to).filter(count -> count > 1).sum();
+    return rows - repeated > NEW_WORDS * rows;
   }
 
   /** Judges each row by the ranges of all other rows, and lets only few of them fail. */

@@ -23,14 +23,6 @@ public final class CodeDetection {
           "(.* )?(year|quarter|month|week|day|hour|floor|visit|trial|round|lap|step|cycle|row|line"
               + "|seq|sequence|level|grade|age|date|time) \\w+");
 
-  /** What the codes may add to all rows together (200 MB), and to one. */
-  private static final long MOST_NUMBERS = 50_000_000;
-
-  private static final int MOST_INPUTS = 2000;
-
-  /** What a category takes before it shares the room for frequent words. */
-  private static final int USUAL_INPUTS = 100;
-
   private CodeDetection() {}
 
   /**
@@ -60,13 +52,13 @@ public final class CodeDetection {
    */
   static List<TableColumn> asCategories(List<TableColumn> columns, IntPredicate open) {
     List<TableColumn> all = new ArrayList<>();
-    long inputs = 0;
+    CategoryRoom room = new CategoryRoom();
     for (TableColumn column : columns) {
       ColumnProfile profile = column.profile();
-      long with = inputs + Math.min(USUAL_INPUTS, profile.texts().size());
-      boolean fits = with <= MOST_INPUTS && with * profile.cells() <= MOST_NUMBERS;
-      boolean changed = fits && open.test(column.index()) && isCategory(column);
-      inputs = changed ? with : inputs;
+      boolean changed =
+          open.test(column.index())
+              && isCategory(column)
+              && room.take(profile.texts().size(), profile.cells());
       all.add(changed ? column.asCategory() : column);
     }
     return all;

@@ -8,7 +8,9 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.TableLayout;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /** Decides what becomes of each column of a table, by its cells and the options of the upload. */
@@ -66,12 +69,14 @@ public final class ColumnDetection {
    * Understands all columns except those that have neither a name nor values.
    *
    * @param profiles all columns after their last cell
+   * @param rows is read again if columns have more texts than their profiles could count
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET that names the option,
    *     if it is not clear which column has the classes or if an option does not fit
    */
   public static List<TableColumn> understand(
-      TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
-    return new ColumnDetection(layout, profiles, options).understand();
+      TableLayout layout, List<ColumnProfile> profiles, UploadOptions options, DataRows.Source rows)
+      throws IOException {
+    return new ColumnDetection(layout, profiles, options).understand(rows);
   }
 
   /**
@@ -151,7 +156,7 @@ public final class ColumnDetection {
     return asked != null ? asked : suggestDecimalComma(layout, profiles);
   }
 
-  private List<TableColumn> understand() {
+  private List<TableColumn> understand(DataRows.Source rows) throws IOException {
     ColumnTypeDetection rules = new ColumnTypeDetection(usesDecimalComma(), options.dayFirst());
     List<TableColumn> columns = new ArrayList<>();
     for (int i = 0; i < profiles.size(); i++) {
@@ -162,17 +167,24 @@ public final class ColumnDetection {
         columns.add(rules.understand(i, name, profile, askedUses.getOrDefault(i, implied)));
       }
     }
+    WordSurvey.recount(columns.stream().filter(this::needsRecount).toList(), rows);
     TableColumn label = label(classColumn(columns), rules);
+    IntPredicate open = index -> index != label.index() && !askedUses.containsKey(index);
     // After the label is chosen, so that a postal code is not taken for the classes.
     List<TableColumn> judged =
-        CodeDetection.asCategories(
-                columns, index -> index != label.index() && !askedUses.containsKey(index))
-            .stream()
+        CodeDetection.asCategories(columns, open).stream()
             .map(column -> column.index() == label.index() ? label : judge(column))
             .toList();
-    List<TableColumn> used = withinTextLimit(withOnlyText(judged), columns);
+    List<TableColumn> used =
+        withinTextLimit(VariedColumns.admit(withOnlyText(judged), open), columns);
     TextDetection.checkCount(used);
     return used.stream().anyMatch(TableColumn::isInput) ? used : withIds(used);
+  }
+
+  private boolean needsRecount(TableColumn column) {
+    ColumnUse asked = askedUses.get(column.index());
+    boolean category = asked == ColumnUse.CATEGORY && !askedTexts.contains(column.index());
+    return (asked == null || category) && VariedColumns.needsRecount(column, category);
   }
 
   /** Words are gaps in a label that is to be a number, however many they are. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ColumnProfile {
   /** Longer texts are comments; they are not kept in memory. */
-  private static final int MAX_TEXT_LENGTH = 500;
+  static final int MAX_TEXT_LENGTH = 500;
 
   private final WordCounts texts;
   private final TwoReadings numbers =
@@ -36,6 +36,8 @@ public final class ColumnProfile {
   private boolean mixedUnits;
   private boolean manyTexts;
   private @Nullable ColumnWords words;
+  private @Nullable WordSurvey survey;
+  private boolean recounted;
 
   /**
    * @param maxTexts how many different texts are counted
@@ -182,6 +184,29 @@ public final class ColumnProfile {
 
   boolean hasManyTexts() {
     return manyTexts;
+  }
+
+  /** Of many texts, it knows only the first ones unless they were counted again. */
+  public WordSurvey survey() {
+    if (survey == null) {
+      survey = WordSurvey.of(texts, cells - empty - texts.total());
+    }
+    return survey;
+  }
+
+  void setSurvey(WordSurvey ofAllTexts) {
+    survey = ofAllTexts;
+    recounted = true;
+    words = null;
+  }
+
+  boolean isRecounted() {
+    return recounted;
+  }
+
+  /** The texts that can be values of a category. */
+  WordCounts valueTexts() {
+    return recounted && survey().frequent().size() > 0 ? survey().frequent() : texts;
   }
 
   /** The values, if the column has words. */

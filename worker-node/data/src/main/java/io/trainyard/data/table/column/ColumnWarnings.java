@@ -38,6 +38,7 @@ public final class ColumnWarnings {
     } else if (column.use() != ColumnUse.LEFT_OUT) {
       warnings.addMeaning(decimalsClear);
       warnings.addGaps();
+      warnings.addCodes();
     }
     return warnings.sentences;
   }
@@ -61,6 +62,15 @@ public final class ColumnWarnings {
     ColumnWarnings warnings = new ColumnWarnings(column);
     warnings.addMeaning(/* decimalsClear= */ true);
     return warnings.sentences;
+  }
+
+  private void addCodes() {
+    if (column.use() == ColumnUse.NUMBER
+        && profile.isRecounted()
+        && CodeDetection.hasNumericCodes(column)
+        && column.range().isWhole()) {
+      sentences.add(ImportNote.CODES_AS_NUMBERS.sentence(column.name()));
+    }
   }
 
   private void addSpellings() {

@@ -36,7 +36,7 @@ public final class ColumnWords implements CellParser {
   }
 
   ColumnWords(ColumnProfile profile) {
-    this.texts = profile.texts();
+    this.texts = profile.valueTexts();
     this.numbers = new double[texts.size()];
     this.values = findValues(profile);
     for (int number = 0; number < values.size(); number++) {

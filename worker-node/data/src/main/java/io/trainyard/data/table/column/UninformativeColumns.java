@@ -18,9 +18,6 @@ final class UninformativeColumns {
   /** A column with so few different words is never taken for names. */
   private static final int FEW_VALUES = 10;
 
-  /** A value that so many rows share can be learned from. */
-  private static final int FREQUENT = 3;
-
   /** Fewer whole numbers without a header may all differ by chance. */
   private static final int MIN_UNNAMED_IDS = 50;
 
@@ -74,18 +71,38 @@ final class UninformativeColumns {
       return ImportNote.COLUMN_COUNTS_ROWS.sentence();
     }
     boolean unnamedId = !header && column.index() == 0 && range.count() >= MIN_UNNAMED_IDS;
-    return (idName || unnamedId) && range.isWhole() && allDiffer(column.profile())
-        ? ImportNote.COLUMN_LIKE_ID.sentence()
-        : null;
+    return (idName || unnamedId) && range.isWhole() ? reasonForIds(column.profile()) : null;
   }
 
-  private static boolean allDiffer(ColumnProfile profile) {
-    return profile.hasManyTexts() || 10L * profile.texts().size() >= 9 * profile.values();
+  private static @Nullable String reasonForIds(ColumnProfile profile) {
+    if (!profile.hasManyTexts()) {
+      boolean allDiffer = 10L * profile.texts().size() >= 9 * profile.values();
+      return allDiffer ? ImportNote.COLUMN_LIKE_ID.sentence() : null;
+    }
+    return 10L * profile.survey().different() >= 9 * profile.values()
+        ? ImportNote.COLUMN_LIKE_ID.sentence()
+        : ImportNote.COLUMN_MANY_IDS.sentence(profile.texts().size());
+  }
+
+  /** {@link VariedColumns} may still take the column, once the label is chosen. */
+  private static @Nullable String reasonForMany(ColumnProfile profile) {
+    WordSurvey survey = profile.survey();
+    // Codes that cannot all have an input tell more as a number.
+    boolean few = survey.different() * profile.cells() <= CategoryRoom.MOST_NUMBERS;
+    if (few && survey.repeats() && profile.areMost(profile.numbers().count())) {
+      return null;
+    }
+    if (profile.texts().size() < profile.texts().limit()) {
+      return ImportNote.COLUMN_LONG_CELLS.sentence(ColumnProfile.MAX_TEXT_LENGTH);
+    }
+    return survey.complete()
+        ? ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(survey.different(), profile.values())
+        : ImportNote.COLUMN_COUNTLESS_TEXTS.sentence(survey.different());
   }
 
   private static @Nullable String reasonForWords(ColumnProfile profile) {
     if (profile.hasManyTexts()) {
-      return ImportNote.COLUMN_LONG_TEXTS.sentence(profile.texts().limit());
+      return reasonForMany(profile);
     }
     int texts = profile.texts().size();
     if (texts > FEW_VALUES && 2L * texts > profile.values()) {
@@ -98,7 +115,7 @@ final class UninformativeColumns {
     }
     long rows = words.total();
     boolean few = different <= FEW_VALUES && rows >= 2L * different;
-    return few || 2 * words.totalOfFrequent(FREQUENT) >= rows
+    return few || 2 * words.totalOfFrequent(WordSurvey.FREQUENT) >= rows
         ? null
         : ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(different, rows);
   }

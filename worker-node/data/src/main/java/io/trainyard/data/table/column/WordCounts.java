@@ -75,6 +75,21 @@ final class WordCounts {
     return place;
   }
 
+  /** The texts at these positions, with their counts. */
+  WordCounts only(int[] positions) {
+    WordCounts some = new WordCounts(limit);
+    for (int position : positions) {
+      some.count(words[position]);
+      some.counts[some.size - 1] = counts[position];
+    }
+    return some;
+  }
+
+  /** How many cells were counted. */
+  long total() {
+    return Arrays.stream(counts).sum();
+  }
+
   int size() {
     return size;
   }

@@ -227,4 +227,10 @@ public final class DataRows implements Closeable {
   public void close() throws IOException {
     parser.close();
   }
+
+  /** Opens the rows of a table again. */
+  @FunctionalInterface
+  public interface Source {
+    DataRows open() throws IOException;
+  }
 }

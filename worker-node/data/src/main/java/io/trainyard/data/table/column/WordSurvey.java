@@ -1,0 +1,98 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.data.table.cell.CellText;
+import io.trainyard.data.table.cell.GapWords;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What the texts of a column are like, without its gaps.
+ *
+ * @param frequent the most frequent texts
+ * @param different how many there are; there are more unless it is complete
+ * @param repeats whether most rows share their text with several others
+ */
+public record WordSurvey(WordCounts frequent, int different, boolean complete, boolean repeats) {
+  /** A value that so many rows share can be learned from. */
+  public static final int FREQUENT = 3;
+
+  /** The different texts that are counted in a column, and in all columns together. */
+  static final int MOST_OF_COLUMN = 200_000;
+
+  private static final int MOST_TEXTS = 600_000;
+  private static final int MOST_CHARACTERS = 20_000_000;
+
+  /** More than a category has inputs for. */
+  private static final int MOST_KEPT = 10_000;
+
+  /**
+   * Sums up counted texts.
+   *
+   * @param uncounted the cells with further texts
+   */
+  static WordSurvey of(WordCounts all, long uncounted) {
+    WordCounts texts =
+        all.only(IntStream.range(0, all.size()).filter(i -> !isGap(all.word(i))).toArray());
+    long rows = texts.total() + uncounted;
+    long repeated = indexes(texts).mapToLong(texts::count).filter(n -> n >= FREQUENT).sum();
+    return new WordSurvey(
+        mostFrequent(texts),
+        texts.size(),
+        uncounted == 0,
+        rows > 0 && 2 * repeated >= rows && 2L * texts.size() <= rows);
+  }
+
+  private static boolean isGap(String text) {
+    return GapWords.isCertain(text) || GapWords.isPossible(text);
+  }
+
+  private static IntStream indexes(WordCounts texts) {
+    return IntStream.range(0, texts.size());
+  }
+
+  private static WordCounts mostFrequent(WordCounts texts) {
+    return texts.only(
+        indexes(texts)
+            .filter(i -> texts.word(i).length() <= ColumnProfile.MAX_TEXT_LENGTH)
+            .boxed()
+            .sorted(Comparator.comparingLong(i -> -texts.count(i)))
+            .limit(MOST_KEPT)
+            .mapToInt(Integer::intValue)
+            .toArray());
+  }
+
+  /** Reads a table again, for columns with more texts than their profiles could count. */
+  static void recount(List<TableColumn> columns, DataRows.Source source) throws IOException {
+    if (!columns.isEmpty()) {
+      try (DataRows rows = source.open()) {
+        count(columns, rows);
+      }
+    }
+  }
+
+  private static void count(List<TableColumn> columns, DataRows rows) throws IOException {
+    int most = Math.min(MOST_OF_COLUMN, MOST_TEXTS / columns.size());
+    List<WordCounts> counts = columns.stream().map(column -> new WordCounts(most)).toList();
+    long[] uncounted = new long[columns.size()];
+    long[] characters = new long[columns.size()];
+    for (Row row = new Row(); rows.read(row); ) {
+      for (int i = 0; i < uncounted.length; i++) {
+        CellText cell = row.cell(columns.get(i).index());
+        boolean known = counts.get(i).indexOf(cell) >= 0;
+        boolean room = known || characters[i] + cell.length() <= MOST_CHARACTERS / columns.size();
+        if (!cell.isEmpty() && room && counts.get(i).count(cell)) {
+          characters[i] += known ? 0 : cell.length();
+        } else if (!cell.isEmpty()) {
+          uncounted[i]++;
+        }
+      }
+    }
+    for (int i = 0; i < uncounted.length; i++) {
+      columns.get(i).profile().setSurvey(of(counts.get(i), uncounted[i]));
+    }
+  }
+}
