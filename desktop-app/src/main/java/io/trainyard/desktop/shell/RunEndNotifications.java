@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.client.compare.Comparison;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
@@ -94,7 +95,7 @@ final class RunEndNotifications {
 
   private static Optional<RunView> best(List<RunView> runs) {
     return comparable(runs).stream()
-        .min(Comparator.comparing(EstimateTexts::score, Score.BEST_FIRST));
+        .min(Comparator.comparing(SharedItems.of(runs)::score, Score.BEST_FIRST));
   }
 
   private String bestText(RunView run) {

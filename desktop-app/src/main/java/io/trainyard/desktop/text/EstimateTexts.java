@@ -17,11 +17,6 @@ public record EstimateTexts(Translations texts) {
     return Optional.ofNullable(run.result()).map(result -> result.withEstimate().estimate());
   }
 
-  /** What runs are ranked by: the estimate, or else the test score; null without a result. */
-  public static @Nullable Score score(RunView run) {
-    return of(run).map(Estimate::score).orElseGet(run::testScore);
-  }
-
   /** Whether a run has succeeded with a model that is not clearly better than guessing. */
   public static boolean isNearChance(RunView run) {
     return of(run).filter(estimate -> !estimate.beatsBaseline()).isPresent();

@@ -6,6 +6,7 @@ import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -64,8 +65,15 @@ final class CompareTable extends GridPane {
         new EstimateComparison(
             texts,
             comparison.outcomes().stream().map(outcome -> cluster.run(outcome.runId())).toList());
+    List<String> ids = comparison.outcomes().stream().map(Outcome::runId).toList();
+    for (Ranking ranking : comparison.rankings()) {
+      long items = ranking.best().estimate().items();
+      if (comparison.replacesEstimates(ranking)) {
+        cells(texts.get("compare.shared", items), expected.scores(ranking, ids));
+      }
+      cells(texts.get("compare.difference", items), expected.differences(ranking, ids));
+    }
     results(texts.get("compare.expected"), expected.estimates());
-    results(texts.get("compare.difference"), expected.differences());
     LocalFormats formats = texts.formats();
     List<ScoreMetric> metrics =
         comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();

@@ -1,15 +1,13 @@
 package io.trainyard.desktop.page.compare;
 
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What compared runs can be expected to score, and whether they differ by more than noise.
@@ -24,33 +22,25 @@ record EstimateComparison(Translations texts, List<Optional<RunView>> runs) {
         .toList();
   }
 
-  /** How each run stands to the best one of its dataset. */
-  List<String> differences() {
-    return runs.stream()
-        .map(run -> run.flatMap(this::difference).orElse(LocalFormats.NONE))
-        .toList();
+  /** The scores on the items of a ranking; {@code runIds} are those of the columns. */
+  List<String> scores(Ranking ranking, List<String> runIds) {
+    return cells(ranking, runIds, place -> new EstimateTexts(texts).brief(place.estimate()));
   }
 
-  private Optional<String> difference(RunView run) {
-    List<Estimate> rivals =
-        runs.stream()
-            .flatMap(Optional::stream)
-            .filter(
-                other ->
-                    Objects.equals(other.datasetId(), run.datasetId())
-                        && other.scoreMetric() == run.scoreMetric())
-            .flatMap(other -> EstimateTexts.of(other).stream())
-            .sorted(Comparator.comparing(Estimate::score, Score.BEST_FIRST))
-            .toList();
-    return EstimateTexts.of(run)
-        .filter(own -> rivals.size() > 1)
-        .map(own -> texts.get(standing(own, rivals)));
+  /** How each run of a ranking stands to the best one. */
+  List<String> differences(Ranking ranking, List<String> runIds) {
+    return cells(ranking, runIds, place -> texts.get(standing(place, ranking)));
   }
 
-  private static String standing(Estimate own, List<Estimate> bestFirst) {
-    if (own.equals(bestFirst.get(0))) {
-      return own.differsFrom(bestFirst.get(1)) ? "compare.clearlyBest" : "compare.bestWithinNoise";
+  private static List<String> cells(
+      Ranking ranking, List<String> runIds, Function<Ranking.Place, String> text) {
+    return runIds.stream().map(id -> ranking.find(id).map(text).orElse(LocalFormats.NONE)).toList();
+  }
+
+  private static String standing(Ranking.Place own, Ranking ranking) {
+    if (own.equals(ranking.best())) {
+      return ranking.withinNoise().isEmpty() ? "compare.clearlyBest" : "compare.bestWithinNoise";
     }
-    return own.differsFrom(bestFirst.get(0)) ? "compare.clearlyWorse" : "result.withinNoise";
+    return ranking.withinNoise().contains(own) ? "result.withinNoise" : "compare.clearlyWorse";
   }
 }

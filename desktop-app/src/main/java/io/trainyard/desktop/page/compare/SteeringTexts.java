@@ -32,7 +32,7 @@ record SteeringTexts(Translations texts) {
                         ? new Setting(setting.key(), changes(comparison.outcomes(), find))
                         : setting)
             .toList();
-    return new Comparison(comparison.outcomes(), settings);
+    return new Comparison(comparison.outcomes(), settings, comparison.rankings());
   }
 
   private List<String> changes(List<Outcome> outcomes, Function<String, RunView> find) {

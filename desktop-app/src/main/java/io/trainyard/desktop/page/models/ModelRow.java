@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
@@ -58,9 +59,9 @@ record ModelRow(
     return modelId == null;
   }
 
-  /** What models are ranked by: the estimate, or else the test score. */
-  @Nullable Score expectedScore() {
-    return estimate == null ? score : estimate.score();
+  /** What models are ranked by: the estimate if they share its items, or else the test score. */
+  @Nullable Score rank(SharedItems shared) {
+    return estimate == null || shared.mixed().contains(datasetId) ? score : estimate.score();
   }
 
   /** The model type and its encoder. */

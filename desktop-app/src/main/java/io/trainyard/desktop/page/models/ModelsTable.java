@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.BestFirstColumn;
 import io.trainyard.desktop.control.ColumnHeadings;
@@ -47,12 +48,15 @@ final class ModelsTable extends TableView<ModelRow> {
   private final ModelsViewModel viewModel;
   private final Translations texts;
   private final Clock clock;
+  private SharedItems shared;
   private boolean highlighting;
 
   ModelsTable(ModelsViewModel viewModel, Translations texts, Clock clock) {
     SortedList<ModelRow> sorted = new SortedList<>(viewModel.rows());
     sorted.comparatorProperty().bind(comparatorProperty());
     setItems(sorted);
+    shared = sharedItems(viewModel.rows());
+    viewModel.rows().addListener((Observable rows) -> UiThread.later(this::rankAgain));
     this.viewModel = viewModel;
     this.texts = texts;
     this.clock = clock;
@@ -126,6 +130,18 @@ final class ModelsTable extends TableView<ModelRow> {
     highlighting = false;
   }
 
+  private static SharedItems sharedItems(List<ModelRow> rows) {
+    return SharedItems.of(rows, ModelRow::datasetId, ModelRow::estimate);
+  }
+
+  private void rankAgain() {
+    SharedItems before = shared;
+    shared = sharedItems(viewModel.rows());
+    if (!shared.equals(before)) {
+      getSortOrder().setAll(List.copyOf(getSortOrder()));
+    }
+  }
+
   private void showEmpty() {
     setPlaceholder(
         viewModel.loaded().get()
@@ -146,7 +162,7 @@ final class ModelsTable extends TableView<ModelRow> {
             row -> scores.figure(row.estimate(), row.score()),
             "number");
     column.setComparator(
-        Comparator.comparing(ModelRow::expectedScore, Score.BEST_FIRST).reversed());
+        Comparator.comparing((ModelRow row) -> row.rank(shared), Score.BEST_FIRST).reversed());
     column.getStyleClass().add("right");
     return column;
   }

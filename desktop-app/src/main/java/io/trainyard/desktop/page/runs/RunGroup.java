@@ -1,10 +1,10 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.Trial;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import java.util.Comparator;
 import java.util.List;
@@ -37,13 +37,19 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
     return searchId().map(RunTexts::shortId).orElse(id);
   }
 
-  /** The best run: of a search its best trial, otherwise the one with the best expected score. */
+  /**
+   * The best run: of a search its best trial, otherwise the one with the best score on shared
+   * items.
+   */
   public RunView best() {
     String bestTrial = search == null ? null : search.bestRunId();
     return runs.stream()
         .filter(run -> run.runId().equals(bestTrial))
         .findFirst()
-        .or(() -> runs.stream().min(Comparator.comparing(EstimateTexts::score, Score.BEST_FIRST)))
+        .or(
+            () ->
+                runs.stream()
+                    .min(Comparator.comparing(SharedItems.of(runs)::score, Score.BEST_FIRST)))
         .orElse(runs.get(0));
   }
 

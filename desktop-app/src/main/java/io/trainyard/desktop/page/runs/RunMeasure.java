@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
@@ -51,19 +52,32 @@ record RunMeasure(
         metric.bestFirst());
   }
 
+  private static double tested(RunResult result, ScoreMetric metric) {
+    return result.testScore().metric() == metric ? result.testScore().value() : Double.NaN;
+  }
+
   private static double expected(RunResult result) {
     Estimate estimate = result.withEstimate().estimate();
     return estimate == null ? result.testScore().value() : estimate.value();
   }
 
-  /** The measures of these results, the most important first. Every result has a loss. */
-  static List<RunMeasure> all(Translations texts, List<RunResult> results) {
+  /** The measures of these runs, the most important first. Every result has a loss. */
+  static List<RunMeasure> all(Translations texts, List<RunView> runs) {
+    List<RunResult> results =
+        runs.stream().flatMap(run -> Stream.ofNullable(run.result())).toList();
+    boolean shared = SharedItems.of(runs).mixed().isEmpty();
     Stream<ScoreMetric> metrics =
         results.isEmpty()
             ? Stream.of(ScoreTexts.usual(texts).metric())
             : results.stream().map(result -> result.testScore().metric()).distinct().sorted();
     Stream<RunMeasure> scores =
-        metrics.filter(one -> one != ScoreMetric.LOSS).map(one -> ofScore(texts, one));
+        metrics
+            .filter(one -> one != ScoreMetric.LOSS)
+            .map(
+                one ->
+                    shared
+                        ? ofScore(texts, one)
+                        : ofTest(new ScoreTexts(texts, one), result -> tested(result, one)));
     return Stream.concat(scores, common(texts)).toList();
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import java.util.Collection;
@@ -29,6 +30,7 @@ final class RunRows {
   private final ReadOnlyIntegerWrapper checkChanges = new ReadOnlyIntegerWrapper();
   private final Supplier<DatasetNames> datasets;
   private @Nullable DatasetNames sortedWithNames;
+  private SharedItems shared = SharedItems.of(List.of());
   private boolean checkingAll;
 
   /** The number of checked rows, with hidden and deleted ones; 0 saves a pass over all rows. */
@@ -74,6 +76,11 @@ final class RunRows {
     return matching;
   }
 
+  /** What the listed runs are ranked by. */
+  SharedItems shared() {
+    return shared;
+  }
+
   void filter(RunFilter next) {
     filter = next;
     update();
@@ -114,9 +121,11 @@ final class RunRows {
     DatasetNames names = datasets.get();
     matching = runs.stream().filter(run -> filter.matches(run, names)).toList();
     Set<RunRow> wanted = new LinkedHashSet<>(2 * matching.size());
-    boolean changed = !names.equals(sortedWithNames);
+    SharedItems ranked = SharedItems.of(matching);
+    boolean changed = !names.equals(sortedWithNames) || !ranked.equals(shared);
     if (changed) {
       sortedWithNames = names;
+      shared = ranked;
       byId.values().forEach(RunRow::forgetSortValue);
     }
     for (RunEntry entry : grouping.entries(matching, searches, openGroups)) {

@@ -81,8 +81,7 @@ final class RunScatterView extends VBox {
   }
 
   private void offerMeasures() {
-    measures =
-        RunMeasure.all(texts, runs.stream().map(RunView::result).filter(Objects::nonNull).toList());
+    measures = RunMeasure.all(texts, runs);
     List<String> labels = measures.stream().map(RunMeasure::label).toList();
     if (!labels.equals(measure.getItems())) {
       int chosen = measure.getValue() == null ? 0 : labels.indexOf(measure.getValue());

@@ -101,7 +101,7 @@ final class RunsTableColumns {
 
   private TableColumn<RunRow, RunEntry> score() {
     EstimateTexts scores = new EstimateTexts(texts);
-    RunColumn column = new RunColumn(entry -> SortValue.ofScore(EstimateTexts.score(entry.run())));
+    RunColumn column = new RunColumn(entry -> SortValue.ofScore(rows.shared().score(entry.run())));
     return numeric(
         titled(column, SCORE, scores.heading(), 116), entry -> scores.figure(entry.run()));
   }

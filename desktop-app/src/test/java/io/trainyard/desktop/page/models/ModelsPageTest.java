@@ -254,7 +254,7 @@ class ModelsPageTest {
 
   private static List<Double> accuracies(TableView<ModelRow> table) throws Exception {
     return WindowThread.get(
-        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.expectedScore())).toList());
+        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.score())).toList());
   }
 
   private static List<String> offered(ModelsPage page) {

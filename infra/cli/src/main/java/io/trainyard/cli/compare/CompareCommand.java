@@ -42,7 +42,9 @@ public final class CompareCommand extends ClusterCommand {
                     .filter(setting -> setting.key() == Setting.Key.DATASET)
                     .flatMap(setting -> setting.values().stream()));
     if (!json) {
-      BestRunSentence.of(comparison).ifPresent(text -> commandOutput.printWrapped(text, 0));
+      comparison
+          .rankings()
+          .forEach(one -> commandOutput.printWrapped(BestRunSentence.of(one, comparison), 0));
     }
     commandOutput.printResult(
         json, comparison, new ComparisonText(comparison, datasets).lines(commandOutput.style()));

@@ -9,6 +9,7 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     Table table = new Table(titles());
     row(table, "run", Outcome::runId);
     row(table, "state", outcome -> outcome.state().name());
+    comparison.rankings().forEach(ranking -> shared(table, ranking));
     row(table, "estimate", o -> o.estimate() == null ? NONE : ScoreText.withInterval(o.estimate()));
     for (Setting setting : comparison.differing()) {
       List<String> cells = new ArrayList<>(List.of(setting.word()));
@@ -48,6 +50,20 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
       lines.add("The runs have the same settings.");
     }
     return lines;
+  }
+
+  /** The row of the estimates says the same, unless they rest on different items. */
+  private void shared(Table table, Ranking ranking) {
+    if (comparison.replacesEstimates(ranking)) {
+      row(
+          table,
+          "on the same " + QuantityFormat.count(ranking.best().estimate().items(), "test item"),
+          o ->
+              ranking
+                  .find(o.runId())
+                  .map(one -> ScoreText.withInterval(one.estimate()))
+                  .orElse(NONE));
+    }
   }
 
   private String[] titles() {

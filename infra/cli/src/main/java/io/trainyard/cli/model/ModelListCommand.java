@@ -9,6 +9,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.score.Estimate;
@@ -33,6 +34,10 @@ public final class ModelListCommand extends ClusterCommand {
                 client.datasets(), models.models().stream().map(ModelView::dataset));
     String empty = "There are no models yet. `trainyard train cnn` trains one.";
     context.terminal().printList(json, models, table(models, datasets), empty);
+    if (!json) {
+      ScoreText.caveat(SharedItems.of(models.models(), ModelView::datasetId, ModelView::estimate))
+          .ifPresent(context.terminal()::printSentence);
+    }
     return ExitCode.OK;
   }
 

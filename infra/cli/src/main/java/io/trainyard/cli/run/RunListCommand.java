@@ -6,9 +6,11 @@ import io.trainyard.cli.EnumNames;
 import io.trainyard.cli.ModelTypeNames;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
@@ -95,6 +97,7 @@ public final class RunListCommand extends ClusterCommand {
     String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
     output.printList(json, runs, table.table(new TimeFormat(context.clock()), narrow), empty);
     if (!json) {
+      ScoreText.caveat(SharedItems.of(runs.runs())).ifPresent(output::printSentence);
       hints(table.size(), runs.total() + listed.size(), !folded.isEmpty()).forEach(output::print);
     }
     return ExitCode.OK;

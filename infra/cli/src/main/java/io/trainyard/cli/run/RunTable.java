@@ -96,7 +96,7 @@ final class RunTable {
             ModelTypeText.of(search),
             datasets.of(search.dataset(), null),
             search.state().name(),
-            best == null ? trials : trials + ", best " + ScoreText.value(best)));
+            best == null ? trials : trials + ", best validation " + ScoreText.value(best)));
   }
 
   private static Row row(RunView run, DatasetNames datasets) {

@@ -1,11 +1,13 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,5 +63,13 @@ public final class ScoreText {
         .map(ScoreMetric::word)
         .collect(Collectors.joining("/"))
         .toUpperCase(Locale.ROOT);
+  }
+
+  /** For a list whose figures invite a comparison that they do not allow. */
+  public static Optional<String> caveat(SharedItems shared) {
+    return shared.mixed().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Some scores of one dataset rest on different items; `trainyard compare` uses the same.");
   }
 }

@@ -65,9 +65,24 @@ class CompareCommandTest {
 
     assertThat(cluster.lines())
         .containsSubsequence(
-            "No run is clearly best: the difference between r-2 and r-1 is within the noise.",
-            "Run r-1 is best, by more than noise.");
+            "On the same 100 held-out items, no run is clearly best: the lead of r-2 over r-1 is within the noise.",
+            "On the same 100 held-out items, run r-1 is best, by more than noise.");
     assertThat(row("estimate")).contains("90 % (82 to 95)");
+  }
+
+  @Test
+  void ranksOnTheTestItemsIfTheEstimatesRestOnDifferentItems() throws IOException {
+    ObjectNode worse = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-2")));
+    worse
+        .withObject("/result")
+        .putPOJO("confusion", List.of(List.of(4750, 250), List.of(250, 4750)));
+    serve(estimated("r-1", 0.9), Json.read(Json.bytes(worse), RunView.class));
+
+    assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
+
+    assertThat(cluster.out())
+        .startsWith("On the same 10,000 held-out items, run r-1 is best, by more than noise.");
+    assertThat(row("on the same 10,000 test items")).containsSubsequence("95.0 %", "98.7 %");
   }
 
   private static RunView estimated(String run, double accuracy) throws IOException {

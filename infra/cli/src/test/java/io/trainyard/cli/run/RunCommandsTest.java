@@ -203,7 +203,7 @@ class RunCommandsTest {
         .filteredOn(line -> line.startsWith("5d1c9a72e8f04b36"))
         .singleElement()
         .asString()
-        .contains("  flowers  CNN ", "FINISHED   search, 3/3 trials, best 91.40 %");
+        .contains("  flowers  CNN ", "FINISHED   search, 3/3 trials, best validation 91.40 %");
     assertThat(cluster.lines())
         .last()
         .isEqualTo("The trials of searches are not listed; --trials shows them.");

@@ -1,17 +1,22 @@
 package io.trainyard.client.compare;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.run.Ranking;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A comparison of 2 to 10 runs.
  *
  * @param outcomes one outcome for each run, in the requested order
  * @param differing only the settings in which the runs differ
+ * @param rankings one for each dataset on which at least two of the runs have succeeded
  */
-public record Comparison(List<Outcome> outcomes, List<Setting> differing) {
+public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<Ranking> rankings) {
   public static final int FEWEST = 2;
   public static final int MOST = 10;
 
@@ -21,6 +26,23 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing) {
   public Comparison {
     outcomes = List.copyOf(outcomes);
     differing = List.copyOf(differing);
+    rankings = rankings == null ? List.of() : List.copyOf(rankings);
+  }
+
+  /** A comparison without rankings. */
+  public Comparison(List<Outcome> outcomes, List<Setting> differing) {
+    this(outcomes, differing, List.of());
+  }
+
+  /** Whether a ranking rests on the test items, because the runs' estimates differ in theirs. */
+  public boolean replacesEstimates(Ranking ranking) {
+    return outcomes.stream()
+        .anyMatch(
+            run ->
+                ranking
+                    .find(run.runId())
+                    .filter(place -> !place.estimate().equals(run.estimate()))
+                    .isPresent());
   }
 
   /** Whether this number of runs can be compared. */
@@ -37,6 +59,18 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing) {
       views.add(view);
       outcomes.add(Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics()));
     }
-    return new Comparison(outcomes, Setting.differing(views));
+    return new Comparison(outcomes, Setting.differing(views), rank(views));
+  }
+
+  private static List<Ranking> rank(List<RunView> runs) {
+    Map<String, Map<String, RunResult>> byDataset = new LinkedHashMap<>();
+    for (RunView run : runs) {
+      if (run.result() != null) {
+        byDataset
+            .computeIfAbsent(String.valueOf(run.datasetId()), id -> new LinkedHashMap<>())
+            .put(run.runId(), run.result());
+      }
+    }
+    return byDataset.values().stream().flatMap(results -> Ranking.of(results).stream()).toList();
   }
 }

@@ -5,8 +5,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
@@ -97,27 +97,25 @@ public final class SearchViews {
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {
-    Estimate ofBest = estimate(best).orElse(null);
-    if (ofBest == null) {
-      return List.of();
-    }
     return trials.stream()
-        .filter(trial -> !trial.runId().equals(best.id()))
         .filter(
             trial ->
                 registry
                     .find(trial.runId())
-                    .flatMap(SearchViews::estimate)
-                    .filter(
-                        other ->
-                            other.metric().equals(ofBest.metric()) && !other.differsFrom(ofBest))
+                    .flatMap(other -> rank(best, other))
+                    .filter(ranking -> !ranking.withinNoise().isEmpty())
                     .isPresent())
         .map(TrialView::number)
         .toList();
   }
 
-  private static Optional<Estimate> estimate(Run run) {
-    return Optional.ofNullable(run.result()).map(RunResult::withEstimate).map(RunResult::estimate);
+  /** Empty unless they are two runs that have succeeded. If they are equal, the first wins. */
+  static Optional<Ranking> rank(Run first, Run second) {
+    Map<String, RunResult> results = new LinkedHashMap<>();
+    for (Run run : List.of(first, second)) {
+      Optional.ofNullable(run.result()).ifPresent(result -> results.put(run.id(), result));
+    }
+    return Ranking.of(results);
   }
 
   private static @Nullable String commonEncoder(SearchSpec spec) {
