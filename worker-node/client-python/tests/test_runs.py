@@ -83,6 +83,8 @@ def test_a_search(cluster, prices):
     assert sorted(trials["settings.learning_rate"]) == [0.01, 0.04]
     assert best.name == trials.run_id[trials.validation_error.idxmin()]
     assert search.id in set(cluster.searches().search_id)
+    conclusion = search.conclusion()
+    assert str(conclusion).endswith(f", run {conclusion.model.name}.")
 
 
 def test_an_interruption_leaves_the_run_alive(cluster, prices):

@@ -9,10 +9,11 @@ from .errors import DataWarning, RunFailedError, TrainyardError
 from .estimate import Estimate
 from .model import Model
 from .run import Run
-from .search import Search
+from .search import Conclusion, Search
 
 __all__ = [
     "Cluster",
+    "Conclusion",
     "DataWarning",
     "Estimate",
     "Model",

@@ -1,5 +1,7 @@
 """A search for good hyperparameters."""
 
+from dataclasses import dataclass
+
 import pandas as pd
 
 from . import frames
@@ -7,6 +9,21 @@ from .errors import RunFailedError
 from .model import Model
 from .progress import Step, follow
 from .rest import Json, Rest, path
+
+
+@dataclass(frozen=True)
+class Conclusion:
+    """Whether a search has beaten the default run, and the `model` to use.
+
+    `outcome` is "better", "worse" or "withinNoise". `print` shows the sentence.
+    """
+
+    outcome: str
+    sentence: str
+    model: Model
+
+    def __str__(self) -> str:
+        return self.sentence
 
 
 class Search:
@@ -21,12 +38,19 @@ class Search:
         return f"<Search {self.id}>"
 
     def wait(self, *, progress: bool = True) -> Model:
-        """Returns the best model when the search has ended."""
+        """Returns the model of the best trial when the search has ended. See `conclusion`, too."""
         way_back = f'The search goes on. Get it back with: cluster.search("{self.id}").wait()'
         ended = follow(self._rest.watch(self._route), _step, way_back, progress)
         if "bestRunId" not in ended:
             raise RunFailedError(ended["state"], ended["reason"])
         return Model(self._rest, ended["bestRunId"])
+
+    def conclusion(self) -> Conclusion | None:
+        """None until the search has finished, and if there is no default run to compare with."""
+        found = self._rest.get(self._route).get("conclusion")
+        if found is None:
+            return None
+        return Conclusion(found["outcome"], found["sentence"], Model(self._rest, found["useRunId"]))
 
     def trials(self) -> pd.DataFrame:
         """A row for each trial, with its settings and scores."""

@@ -5,6 +5,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.SearchConclusion;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,6 +68,16 @@ public record EstimateTexts(Translations texts) {
     return estimate == null
         ? ScoreTexts.usual(texts).value(tested)
         : words("verdict.figure.", estimate);
+  }
+
+  /** An outcome that this version does not know stays in English. */
+  public String conclusion(SearchConclusion end) {
+    Estimate winner = end.winner().estimate();
+    String usual = words("verdict.bar.", end.defaultRun().estimate());
+    return texts
+        .sentences()
+        .find("conclusion." + end.outcome(), winner.items(), words("verdict.bar.", winner), usual)
+        .orElse(end.sentence());
   }
 
   private String words(String key, Estimate estimate) {

@@ -53,7 +53,11 @@ public final class ReasonTexts {
   public static String of(Translations texts, SearchView search) {
     boolean allEnded = search.endedTrials() >= search.runs();
     return switch (search.state()) {
-      case RUNNING -> texts.get(allEnded ? "search.reason.finished" : reasonOfRunning(search));
+      case RUNNING ->
+          texts.get(
+              !search.finalRunIds().isEmpty()
+                  ? "search.reason.final"
+                  : allEnded ? "search.reason.finished" : reasonOfRunning(search));
       case PAUSED -> texts.get("search.reason.paused");
       case CANCELLED -> texts.get("search.reason.cancelled");
       case FINISHED -> texts.get(allEnded ? "search.reason.finished" : "search.reason.timeUp");

@@ -1,8 +1,15 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.Translations;
 import java.time.Clock;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -14,6 +21,9 @@ final class SearchDetailsView {
   private final SearchProgressCard progress;
   private final BestTrialCard best;
   private final TrialsCard trials;
+  private final Translations texts;
+  private final Label conclusion = LabelFactory.wrapped("", "medium");
+  private String useRunId = "";
   private final VBox node = new VBox();
 
   SearchDetailsView(PageContext context) {
@@ -30,7 +40,14 @@ final class SearchDetailsView {
     top.setMinHeight(Region.USE_PREF_SIZE);
     VBox.setVgrow(trials.node(), Priority.ALWAYS);
     node.getStyleClass().add("page");
-    node.getChildren().addAll(top, trials.node());
+    texts = context.texts();
+    Button open =
+        Buttons.of(texts.get("search.openAdvised"), () -> context.navigation().openRun(useRunId));
+    open.setMinWidth(Region.USE_PREF_SIZE);
+    HBox advice = LabelFactory.line(16, conclusion, LabelFactory.spacer(), open);
+    advice.visibleProperty().bind(conclusion.textProperty().isNotEmpty());
+    advice.managedProperty().bind(advice.visibleProperty());
+    node.getChildren().addAll(advice, top, trials.node());
   }
 
   VBox node() {
@@ -38,6 +55,9 @@ final class SearchDetailsView {
   }
 
   void show(SearchView search) {
+    SearchConclusion end = search.conclusion();
+    conclusion.setText(end == null ? "" : new EstimateTexts(texts).conclusion(end));
+    useRunId = end == null ? "" : end.useRunId();
     best.show(search);
     trials.show(search);
     showProgress(search);

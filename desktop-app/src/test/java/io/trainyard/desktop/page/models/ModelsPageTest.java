@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
@@ -254,7 +255,11 @@ class ModelsPageTest {
 
   private static List<Double> accuracies(TableView<ModelRow> table) throws Exception {
     return WindowThread.get(
-        () -> table.getItems().stream().map(row -> Score.accuracyOf(row.score())).toList());
+        () -> {
+          SharedItems shared =
+              SharedItems.of(table.getItems(), ModelRow::datasetId, ModelRow::estimate);
+          return table.getItems().stream().map(row -> Score.accuracyOf(row.rank(shared))).toList();
+        });
   }
 
   private static List<String> offered(ModelsPage page) {

@@ -42,7 +42,7 @@ final class SearchDetailsText {
         .findFirst();
   }
 
-  /** The trials that are as good as the best one, its label, and the command that repeats it. */
+  /** The trials that are as good as the best one, its label and command, and the conclusion. */
   static List<String> outcome(SearchView search) {
     List<String> lines = new ArrayList<>();
     List<String> close = search.withinNoise().stream().map(String::valueOf).toList();
@@ -62,6 +62,9 @@ final class SearchDetailsText {
               .orElse("the best trial");
       lines.add("To repeat " + trial + ":");
       lines.add("  " + Words.safe(search.command()));
+    }
+    if (search.conclusion() != null) {
+      lines.addAll(List.of(Words.safe(search.conclusion().sentence()).split("(?<=\\.) ", -1)));
     }
     return lines;
   }

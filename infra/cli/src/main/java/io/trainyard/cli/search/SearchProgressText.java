@@ -28,6 +28,7 @@ final class SearchProgressText implements SearchProgressView {
   private @Nullable SearchState state;
   private @Nullable String bestRunId;
   private int endedTrials;
+  private boolean inFinal;
 
   /**
    * @param datasetName finds the name of a dataset that was given by its id
@@ -55,7 +56,9 @@ final class SearchProgressText implements SearchProgressView {
 
   @Override
   public void changed(SearchView now) {
-    if (now.state() != state) {
+    boolean finalBegins = !inFinal && !now.finalRunIds().isEmpty();
+    inFinal |= finalBegins;
+    if (now.state() != state || finalBegins) {
       state = now.state();
       line(output.style().state(state) + ": " + Words.safe(now.reason()) + resumption(now));
     }

@@ -14,6 +14,8 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchAction;
+import io.trainyard.contract.search.SearchConclusion;
+import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.Trial;
 import java.util.List;
@@ -317,9 +319,16 @@ public sealed interface JournalEvent {
    * A user has submitted a search.
    *
    * @param requestHash hash of the request; it shows if a key is reused for another request
+   * @param searchFinal null if the search does not compete with a default run
    */
-  record SearchSubmitted(String searchId, SearchSpec spec, String requestHash)
-      implements SearchEvent {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record SearchSubmitted(
+      String searchId, SearchSpec spec, String requestHash, @Nullable SearchFinal searchFinal)
+      implements SearchEvent {
+    public SearchSubmitted(String searchId, SearchSpec spec, String requestHash) {
+      this(searchId, spec, requestHash, null);
+    }
+  }
 
   /** A user controls a search, or a master ends it because its time is used up. */
   record SearchControlled(String searchId, SearchAction action) implements SearchEvent {}
@@ -331,8 +340,16 @@ public sealed interface JournalEvent {
    * @param label the label that this model gets
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record SearchEnded(String searchId, @Nullable String bestRunId, @Nullable String label)
-      implements SearchEvent {}
+  record SearchEnded(
+      String searchId,
+      @Nullable String bestRunId,
+      @Nullable String label,
+      @Nullable SearchConclusion conclusion)
+      implements SearchEvent {
+    public SearchEnded(String searchId, @Nullable String bestRunId, @Nullable String label) {
+      this(searchId, bestRunId, label, null);
+    }
+  }
 
   /**
    * A user has removed a search. Its id cannot be used again. Trials that still exist become

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param withinNoise numbers of the other trials whose estimates differ from that of the best trial
  *     by no more than noise; empty in a list of searches
  * @param predict NUMBER if the label is a number, otherwise null
+ * @param finalRunIds the runs that it has submitted after its trials; they are no trials
+ * @param conclusion null until it has finished, and if there is no default run to compare with
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -67,12 +69,76 @@ public record SearchView(
     @Nullable ModelChoice choice,
     @Nullable Double bestError,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> withinNoise,
-    @Nullable LabelKind predict) {
+    @Nullable LabelKind predict,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
+    @Nullable SearchConclusion conclusion) {
 
   public SearchView {
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
+    finalRunIds = finalRunIds == null ? List.of() : List.copyOf(finalRunIds);
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
     trials = List.copyOf(trials);
+  }
+
+  /** A search without a final. */
+  public SearchView(
+      String searchId,
+      @Nullable String name,
+      SearchState state,
+      String reason,
+      ModelType model,
+      String dataset,
+      SearchMethod method,
+      Map<String, String> space,
+      int runs,
+      @Nullable Integer minutes,
+      int epochs,
+      Instant submittedAt,
+      @Nullable Instant endedAt,
+      int submittedTrials,
+      int endedTrials,
+      long epochsTrained,
+      long activeSeconds,
+      @Nullable String bestRunId,
+      @Nullable Double bestAccuracy,
+      @Nullable String label,
+      @Nullable String command,
+      List<TrialView> trials,
+      @Nullable String encoder,
+      @Nullable ModelChoice choice,
+      @Nullable Double bestError,
+      List<Integer> withinNoise,
+      @Nullable LabelKind predict) {
+    this(
+        searchId,
+        name,
+        state,
+        reason,
+        model,
+        dataset,
+        method,
+        space,
+        runs,
+        minutes,
+        epochs,
+        submittedAt,
+        endedAt,
+        submittedTrials,
+        endedTrials,
+        epochsTrained,
+        activeSeconds,
+        bestRunId,
+        bestAccuracy,
+        label,
+        command,
+        trials,
+        encoder,
+        choice,
+        bestError,
+        withinNoise,
+        predict,
+        List.of(),
+        null);
   }
 
   /** A search with classes. */
@@ -188,7 +254,7 @@ public record SearchView(
    */
   @JsonIgnore
   public Optional<Duration> timeLeft() {
-    if (state != SearchState.RUNNING) {
+    if (state != SearchState.RUNNING || !finalRunIds.isEmpty()) {
       return Optional.empty();
     }
     Duration active = Duration.ofSeconds(activeSeconds);

@@ -13,12 +13,14 @@ import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.SearchAction;
+import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.node.choice.DatasetCompatibility;
+import io.trainyard.node.choice.FinalChoice;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.TrainingData;
@@ -102,13 +104,15 @@ public final class SearchService implements Searches {
   private RunRegistry submitNamed(String id, SearchRequest request, String hash) {
     Optional<TrainingData> dataset = datasets.find(request.dataset(), /* needed= */ true);
     SearchSpec spec = check(request, dataset);
+    SearchFinal last =
+        dataset.flatMap(known -> new FinalChoice(settings, known).of(request, spec)).orElse(null);
     if (spec.run().name() != null) {
-      return append(new SearchSubmitted(id, spec, hash)).registry();
+      return append(new SearchSubmitted(id, spec, hash, last)).registry();
     }
     String stem = dataset.map(known -> known.view().name()).orElse(spec.run().dataset());
     String name = naming.reserveForSearch(stem, journal.registry());
     try {
-      return append(new SearchSubmitted(id, spec.withName(name), hash)).registry();
+      return append(new SearchSubmitted(id, spec.withName(name), hash, last)).registry();
     } finally {
       naming.release(name);
     }

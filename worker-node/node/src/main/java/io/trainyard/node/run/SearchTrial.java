@@ -23,7 +23,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
    */
   public record Report(int epoch, Score score, double loss, long offset) {}
 
-  static SearchTrial submitted(Run run) {
+  public static SearchTrial submitted(Run run) {
     return new SearchTrial(run.id(), run.spec().hyperparameters().epochs(), TreePVector.empty());
   }
 

@@ -53,7 +53,7 @@ final class RepeatCommand {
   }
 
   /** A search whose time is used up shortens its last trials. */
-  private static Hyperparameters withEpochsLearned(Run trial) {
+  static Hyperparameters withEpochsLearned(Run trial) {
     return trial
         .steering()
         .latest(SteerKey.EPOCHS)

@@ -13,7 +13,13 @@ final class SearchReasons {
   static String of(Search search, RunRegistry registry) {
     int submitted = search.trials().size();
     int active = countActive(search, registry);
-    if (search.end() != null || (active == 0 && !search.hasNextTrial())) {
+    boolean inFinal =
+        new FinalRuns(registry, search).runs().stream().anyMatch(run -> !run.hasEnded());
+    if (inFinal
+        && (search.phase() == Search.Phase.RUNNING || search.phase() == Search.Phase.FINISHING)) {
+      return "the trials have ended; the best one competes with the default run";
+    }
+    if (search.end() != null || (active == 0 && !search.hasNextTrial() && !inFinal)) {
       return search.phase() == Search.Phase.CANCELLED
           ? "was cancelled after " + count(submitted)
           : submitted == search.settings().size()

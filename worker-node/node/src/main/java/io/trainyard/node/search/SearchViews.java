@@ -93,7 +93,9 @@ public final class SearchViews {
         spec.run().choice(),
         best.map(BestTrial::score).map(Score::errorOf).orElse(null),
         best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
-        spec.run().predict());
+        spec.run().predict(),
+        new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
+        end == null ? null : end.event().conclusion());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {

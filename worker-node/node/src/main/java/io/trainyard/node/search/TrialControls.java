@@ -23,7 +23,8 @@ import java.util.Optional;
 
 /**
  * What follows from the state of a search for its trials: pausing, cancelling, finishing and ASHA's
- * early stops. Each event changes the state so that it is not requested again.
+ * early stops; and the same for its final. Each event changes the state so that it is not requested
+ * again.
  *
  * @param now by the broker's clock
  */
@@ -45,7 +46,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
     List<ActiveTrial> active =
         search.trials().stream().flatMap(trial -> activeTrial(trial).stream()).toList();
     if (active.isEmpty() && !search.hasNextTrial()) {
-      return List.of(end());
+      return afterTrials();
     }
     return switch (search.phase()) {
       case RUNNING ->
@@ -54,6 +55,25 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
               : requests(active, this::stopIfWorse);
       case PAUSED -> requests(active, TrialControls::pause);
       case FINISHING -> requests(active, TrialControls::finish);
+      case CANCELLED -> requests(active, TrialControls::cancel);
+    };
+  }
+
+  private List<JournalEvent> afterTrials() {
+    FinalRuns last = new FinalRuns(registry, search);
+    List<ActiveTrial> active =
+        last.runs().stream()
+            .filter(run -> !run.hasEnded())
+            .map(run -> new ActiveTrial(SearchTrial.submitted(run), run))
+            .toList();
+    List<JournalEvent> starts =
+        search.phase() == Search.Phase.CANCELLED ? List.of() : last.starts();
+    if (active.isEmpty() && starts.isEmpty()) {
+      return List.of(end(last));
+    }
+    return switch (search.phase()) {
+      case RUNNING, FINISHING -> starts;
+      case PAUSED -> requests(active, TrialControls::pause);
       case CANCELLED -> requests(active, TrialControls::cancel);
     };
   }
@@ -125,12 +145,16 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
         : Optional.of(new SteerRequested(run.id(), SteerKey.EPOCHS, last));
   }
 
-  private JournalEvent end() {
+  private JournalEvent end(FinalRuns last) {
     Optional<Run> best =
         search.phase() == Search.Phase.CANCELLED
             ? Optional.empty()
             : BestTrial.withModel(search, registry).map(BestTrial::run);
     String label = best.flatMap(run -> BestModelLabel.of(search.spec().run().name())).orElse(null);
-    return new SearchEnded(search.id(), best.map(Run::id).orElse(null), label);
+    return new SearchEnded(
+        search.id(),
+        best.map(Run::id).orElse(null),
+        label,
+        best.flatMap(last::conclusion).orElse(null));
   }
 }

@@ -35,6 +35,9 @@ public final class InMemoryDatasets implements Datasets {
   List<Integer> itemShape = List.of(28, 28, 1);
   int classes = 10;
 
+  /** Of each split; without any, no run gets folds. */
+  long itemsInManifest;
+
   @Override
   public DatasetView find(String ref) {
     onFind.run();
@@ -103,7 +106,7 @@ public final class InMemoryDatasets implements Datasets {
 
   @Override
   public DatasetManifest manifest(String id) {
-    DatasetSplit none = new DatasetSplit(0, List.of());
+    DatasetSplit split = new DatasetSplit(itemsInManifest, List.of());
     if (numberLabel != null) {
       return new DatasetManifest(
           DatasetManifest.IMAGE_CLASSIFICATION,
@@ -113,9 +116,9 @@ public final class InMemoryDatasets implements Datasets {
           false,
           null,
           null,
-          none,
-          none,
-          none,
+          split,
+          split,
+          split,
           new PicturePreparation(PicturePreparation.Fit.PAD, null, numberLabel));
     }
     if (DatasetManifest.TABULAR_CLASSIFICATION.equals(kind)) {
@@ -127,12 +130,12 @@ public final class InMemoryDatasets implements Datasets {
           false,
           null,
           null,
-          none,
-          none,
-          none,
+          split,
+          split,
+          split,
           null);
     }
-    return DatasetManifest.ofPictures(itemShape, List.of(), false, none, none, none);
+    return DatasetManifest.ofPictures(itemShape, List.of(), false, split, split, split);
   }
 
   @Override

@@ -1,0 +1,65 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.search.SearchFinal;
+import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchSpace;
+import io.trainyard.contract.search.SearchSpec;
+import io.trainyard.contract.search.TrialSettingsGenerator;
+import io.trainyard.engine.kind.ModelAdvice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides how a search on a dataset competes with its default run. */
+public record FinalChoice(RunSettings settings, TrainingData data) {
+  /** Empty if the default needs an encoder that is not stored, and that nobody has asked for. */
+  public Optional<SearchFinal> of(SearchRequest request, SearchSpec search) {
+    ClusterMeans cluster = settings.cluster();
+    ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+    if (!request.leavesModelOpen()
+        && advice.approach() == ModelAdvice.Approach.PRETRAINED
+        && !cluster.isStored(advice.encoders().get(0))) {
+      return Optional.empty();
+    }
+    TaskRequest plain =
+        new TaskRequest(data.view().id(), null, null, null, null, null, null, null, null);
+    RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.NONE, data));
+    // What is added after the choice of a network is not about the network.
+    Set<String> additions = new TreeSet<>(usual.hyperparameters().additional().keySet());
+    additions.removeAll(
+        new ModelChooser(data, cluster)
+            .choose(GivenSettings.NONE)
+            .hyperparameters()
+            .additional()
+            .keySet());
+    boolean trains =
+        !additions.isEmpty()
+            && usual.model() == search.run().model()
+            && Encoder.of(usual.hyperparameters())
+                .equals(Encoder.of(search.run().hyperparameters()));
+    additions.removeAll(request.common().additional().keySet());
+    additions.removeAll(SearchSpace.parse(search.space(), search.run().model()).ranges().keySet());
+    SearchFinal full = new SearchFinal(usual, List.copyOf(additions));
+    return Optional.of(trains && fits(full, search) ? full : new SearchFinal(usual, null));
+  }
+
+  /** A network can be too large for folds. That is no reason to refuse its search. */
+  private boolean fits(SearchFinal full, SearchSpec search) {
+    try {
+      DatasetCompatibility.check(full.defaultRun(), data);
+      for (Map<String, Object> values : TrialSettingsGenerator.all(search)) {
+        RunSpec trial = TrialSettingsGenerator.run(search, 1, values);
+        DatasetCompatibility.check(full.winner(trial.hyperparameters()), data);
+      }
+      return true;
+    } catch (TrainyardException tooLarge) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.trainyard.node.search;
+
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
+import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.search.SearchConclusion;
+import io.trainyard.contract.search.SearchFinal;
+import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.Search;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The final of a search: the winner, and the default run unless the user has one. They are ordinary
+ * runs, whose ids follow from that of the search, so every master submits and finds the same.
+ */
+record FinalRuns(RunRegistry registry, Search search) {
+  private static final String WINNER = "winner";
+  private static final String DEFAULT = "default";
+
+  /** The runs that were submitted and still exist. */
+  List<Run> runs() {
+    return Stream.of(WINNER, DEFAULT).flatMap(role -> registry.find(id(role)).stream()).toList();
+  }
+
+  /** The runs to submit or resume, once all trials have ended. */
+  List<JournalEvent> starts() {
+    List<JournalEvent> events = new ArrayList<>();
+    runs().stream()
+        .filter(run -> run.phase() instanceof RunPhase.Paused && run.isPausedBySearch())
+        .forEach(run -> events.add(new ResumeRequested(run.id(), "its search goes on")));
+    SearchFinal plan = search.submission().searchFinal();
+    Run best = BestTrial.withModel(search, registry).map(BestTrial::run).orElse(null);
+    if (plan == null || plan.additions() == null || best == null) {
+      return events;
+    }
+    if (!registry.isIdTaken(id(DEFAULT)) && defaultRun(plan).isEmpty()) {
+      events.add(submit(DEFAULT, plan.defaultRun(), best, null));
+    }
+    if (!registry.isIdTaken(id(WINNER)) && !plan.additions().isEmpty()) {
+      RunSpec winner = plan.winner(RepeatCommand.withEpochsLearned(best));
+      events.add(submit(WINNER, winner, best, new Lineage(best.id(), Lineage.Kind.CLONE)));
+    }
+    return events;
+  }
+
+  /** If the winner has no model, the best trial competes itself, on the test items. */
+  Optional<SearchConclusion> conclusion(Run best) {
+    Run winner = registry.find(id(WINNER)).filter(Run::hasModel).orElse(best);
+    return Optional.ofNullable(search.submission().searchFinal())
+        .flatMap(this::defaultRun)
+        .flatMap(
+            usual ->
+                SearchViews.rank(usual, winner)
+                    .map(ranking -> SearchConclusion.of(ranking, winner.id(), usual.id())));
+  }
+
+  private Optional<Run> defaultRun(SearchFinal plan) {
+    RunSpec wanted = plan.defaultRun();
+    return registry
+        .newestFirst()
+        .filter(run -> run.hasModel() && wanted.dataset().equals(run.datasetId()))
+        .filter(
+            run ->
+                run.spec().model() == wanted.model()
+                    && run.spec().hyperparameters().equals(wanted.hyperparameters()))
+        .filter(run -> run.steering().requests().isEmpty() && run.submission().startFrom() == null)
+        .filter(run -> run.submission().trial() == null && !run.id().equals(id(WINNER)))
+        .findFirst();
+  }
+
+  private Submitted submit(String role, RunSpec spec, Run best, @Nullable Lineage parent) {
+    String name = Objects.requireNonNullElse(best.spec().name(), "1").replaceFirst("\\d+$", role);
+    int priority = search.spec().priority();
+    return new Submitted(
+        id(role),
+        spec.withName(name),
+        search.submission().requestHash(),
+        parent,
+        null,
+        priority == SearchRequest.DEFAULT_PRIORITY ? null : priority);
+  }
+
+  private String id(String role) {
+    return RunIds.ofKey(role + " of search " + search.id());
+  }
+}
