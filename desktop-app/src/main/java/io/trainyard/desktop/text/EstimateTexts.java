@@ -72,11 +72,19 @@ public record EstimateTexts(Translations texts) {
 
   /** An outcome that this version does not know stays in English. */
   public String conclusion(SearchConclusion end) {
+    boolean advised = end.useRunId().equals(end.winner().runId());
     Estimate winner = end.winner().estimate();
     String usual = words("verdict.bar.", end.defaultRun().estimate());
     return texts
         .sentences()
         .find("conclusion." + end.outcome(), winner.items(), words("verdict.bar.", winner), usual)
+        .map(
+            text ->
+                text
+                    + " "
+                    + texts
+                        .sentences()
+                        .get(advised ? "conclusion.useWinner" : "conclusion.useDefault"))
         .orElse(end.sentence());
   }
 

@@ -70,6 +70,6 @@ public final class ScoreText {
     return shared.mixed().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Some scores of one dataset rest on different items; `trainyard compare` uses the same.");
+            "Some scores of one dataset rest on different items. To rank runs, use `trainyard compare`.");
   }
 }

@@ -31,7 +31,7 @@ class SearchDetailsTextTest {
                 new Ranking.Place("w", Estimate.ofAccuracy(0.9, 0.5, 200, 200)),
                 new Ranking.Place("d", Estimate.ofAccuracy(0.6, 0.5, 200, 200))));
     ObjectNode json = (ObjectNode) Json.tree(Json.bytes(ExampleSearches.finished()));
-    json.putPOJO("conclusion", SearchConclusion.of(ranking, "w", "d"));
+    json.putPOJO("conclusion", SearchConclusion.of(ranking, "w", "d", true));
 
     assertThat(SearchDetailsText.outcome(Json.read(Json.bytes(json), SearchView.class)))
         .endsWith(

@@ -10,7 +10,7 @@ import java.util.Locale;
  *
  * @param outcome {@code better}, {@code worse} or {@code withinNoise}, said of the winner
  * @param winner with its estimate on the items that both runs share
- * @param useRunId the winner only if it is better, because its choice among many flatters it
+ * @param useRunId the run whose model is advised
  * @param sentence all of this in English
  */
 public record SearchConclusion(
@@ -20,17 +20,24 @@ public record SearchConclusion(
     String useRunId,
     String sentence) {
 
-  /** From a ranking of just these two runs. */
-  public static SearchConclusion of(Ranking ranking, String winnerId, String defaultId) {
+  /**
+   * From a ranking of just these two runs. Its choice among many flatters the winner, so a lead
+   * within the noise counts only if the test items, which had no say in that choice, confirm it.
+   */
+  public static SearchConclusion of(
+      Ranking ranking, String winnerId, String defaultId, boolean aheadOnTest) {
     Ranking.Place winner = ranking.find(winnerId).orElseThrow();
     Ranking.Place usual = ranking.find(defaultId).orElseThrow();
     boolean clear = ranking.withinNoise().isEmpty();
-    boolean better = clear && ranking.best().equals(winner);
-    String outcome = better ? "better" : clear ? "worse" : "withinNoise";
-    String use = better ? winnerId : defaultId;
+    boolean ahead = ranking.best().equals(winner);
+    String outcome = !clear ? "withinNoise" : ahead ? "better" : "worse";
+    boolean advised = ahead && (clear || aheadOnTest);
+    String use = advised ? winnerId : defaultId;
     String sentence =
         Sentences.PLAIN.get(
-            "conclusion." + outcome, winner.estimate().items(), figure(winner), figure(usual), use);
+                "conclusion." + outcome, winner.estimate().items(), figure(winner), figure(usual))
+            + " "
+            + Sentences.PLAIN.get(advised ? "conclusion.useWinner" : "conclusion.useDefault", use);
     return new SearchConclusion(outcome, winner, usual, use, sentence);
   }
 

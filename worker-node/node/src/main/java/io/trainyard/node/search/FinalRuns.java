@@ -5,6 +5,7 @@ import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchRequest;
@@ -61,7 +62,17 @@ record FinalRuns(RunRegistry registry, Search search) {
         .flatMap(
             usual ->
                 SearchViews.rank(usual, winner)
-                    .map(ranking -> SearchConclusion.of(ranking, winner.id(), usual.id())));
+                    .map(
+                        ranking ->
+                            SearchConclusion.of(
+                                ranking,
+                                winner.id(),
+                                usual.id(),
+                                tested(winner).isBetterThan(tested(usual)))));
+  }
+
+  private static Score tested(Run run) {
+    return Objects.requireNonNull(run.result()).testScore();
   }
 
   private Optional<Run> defaultRun(SearchFinal plan) {

@@ -1,9 +1,9 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.encoder.Encoder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.Started;
@@ -63,10 +63,17 @@ class SearchFinalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.9, better, 0", "0.81, withinNoise, 1", "0.7, worse, 1"})
-  void theWinnerIsAdvisedOnlyIfItIsClearlyBetter(double accuracy, String outcome, int advised) {
+  @CsvSource({
+    "0.9, 0.7, better, 0",
+    "0.81, 0.81, withinNoise, 0",
+    "0.81, 0.79, withinNoise, 1",
+    "0.79, 0.9, withinNoise, 1",
+    "0.7, 0.9, worse, 1"
+  })
+  void theWinnerIsAdvisedIfItsLeadIsClearOrTheTestItemsConfirmIt(
+      double accuracy, double tested, String outcome, int advised) {
     List<String> runs = afterTrials(Map.of()).finalRunIds();
-    succeed(runs.get(0), accuracy, 1300);
+    succeed(runs.get(0), accuracy, 1300, tested);
     assertThat(step().state()).isEqualTo(SearchState.RUNNING);
     succeed(runs.get(1), 0.8, 1300);
 
@@ -107,7 +114,8 @@ class SearchFinalTest {
   void theDefaultRunOfTheUserIsNotTrainedAgain() {
     TaskRequest plain = new TaskRequest("mnist", null, null, null, null, null, null, null, null);
     RunSpec usual =
-        means.settings()
+        means
+            .settings()
             .complete(
                 null, plain, GivenSettings.of(plain), new DatasetFinder(datasets).require("mnist"));
     journal.scenario.then(Submitted.of("mine", usual, "hash"));
@@ -170,7 +178,8 @@ class SearchFinalTest {
     TaskRequest run =
         new TaskRequest(null, null, null, null, null, null, "cars", null, null, given);
     searches.submit(
-        new SearchRequest(model, Map.of("learningRate", "0.01,0.02"), null, null, SearchMethod.GRID, run),
+        new SearchRequest(
+            model, Map.of("learningRate", "0.01,0.02"), null, null, SearchMethod.GRID, run),
         null);
     succeed(step().trials().get(0).runId(), 0.7, 200);
     succeed(step().trials().get(1).runId(), 0.75, 200);
@@ -185,7 +194,11 @@ class SearchFinalTest {
   }
 
   private void succeed(String run, double accuracy, int items) {
-    int right = (int) Math.round(100 * accuracy);
+    succeed(run, accuracy, items, accuracy);
+  }
+
+  private void succeed(String run, double accuracy, int items, double tested) {
+    int right = (int) Math.round(100 * tested);
     List<List<Integer>> confusion =
         List.of(List.of(right, 100 - right), List.of(100 - right, right));
     RunResult result =
@@ -197,7 +210,7 @@ class SearchFinalTest {
             90,
             0.1,
             accuracy,
-            accuracy,
+            tested,
             0.2,
             confusion,
             1,
