@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchFinal;
@@ -30,14 +31,12 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     TaskRequest plain =
         new TaskRequest(data.view().id(), null, null, null, null, null, null, null, null);
     RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.NONE, data));
-    // What is added after the choice of a network is not about the network.
+    // What trials go without, so that a search tries more of them.
+    GivenSettings ofTrials =
+        GivenSettings.of(new SearchRequest(ModelType.AUTO, Map.of(), null, null, null, plain));
+    RunSpec trial = settings.complete(null, plain, ofTrials, data);
     Set<String> additions = new TreeSet<>(usual.hyperparameters().additional().keySet());
-    additions.removeAll(
-        new ModelChooser(data, cluster)
-            .choose(GivenSettings.NONE)
-            .hyperparameters()
-            .additional()
-            .keySet());
+    additions.removeAll(trial.hyperparameters().additional().keySet());
     boolean trains =
         !additions.isEmpty()
             && usual.model() == search.run().model()
