@@ -18,7 +18,7 @@ final class ClassOverlap {
   private static final double MOST_WRONG_LABELS = 1 / 6.0;
 
   /** The mistakes of overlap spread over about so many times as many answers. */
-  private static final int UNSURE_PER_MISTAKE = 5;
+  private static final int UNSURE_PER_MISTAKE = 3;
 
   private ClassOverlap() {}
 

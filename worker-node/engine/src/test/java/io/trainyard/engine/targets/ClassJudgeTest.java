@@ -32,7 +32,8 @@ class ClassJudgeTest {
 
     assertThat(doubtful.stream().filter(one -> isFlipped(one.position().index(), flipped)).count())
         .isGreaterThan(flipped * 2L / 3)
-        .isGreaterThan(doubtful.size() * 2L / 3);
+        .as("all but the right labels of under a hundredth of the items")
+        .isGreaterThan(doubtful.size() - ITEMS / 100L);
   }
 
   private static boolean isFlipped(long index, int flipped) {
