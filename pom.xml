@@ -101,6 +101,7 @@
     <onnxruntime.version>1.23.2</onnxruntime.version>
     <!-- Later versions have no native library for Macs with Intel processors. -->
     <tokenizers.version>0.29.0</tokenizers.version>
+    <xgboost.version>3.4.0</xgboost.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.12</nullaway.version>

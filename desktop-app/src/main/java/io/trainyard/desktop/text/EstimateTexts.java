@@ -1,6 +1,8 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.RoundedEstimate;
@@ -31,6 +33,11 @@ public record EstimateTexts(Translations texts) {
   /** "Always guessing gives 20 %." */
   public String baseline(Estimate estimate) {
     return words("verdict.baseline.", estimate);
+  }
+
+  /** How good the network and the trees are alone; empty without trees. */
+  public Optional<String> members(Assessment assessment) {
+    return new MemberSentence(texts.sentences(), texts.locale()).of(assessment);
   }
 
   /** "91 % (86 to 95)", for tables. */

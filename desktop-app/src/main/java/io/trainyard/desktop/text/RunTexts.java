@@ -129,6 +129,14 @@ public final class RunTexts {
             || progress.phase() == RunProgress.Phase.SAVING);
   }
 
+  /** Whether a run has trained its networks, and now grows trees and tests them. */
+  public static boolean growsTrees(RunView run) {
+    RunProgress progress = run.progress();
+    return run.hyperparameters().trees()
+        && progress != null
+        && progress.phase() == RunProgress.Phase.TESTING;
+  }
+
   /**
    * The remaining time at the average speed so far; empty while it is too early for an estimate.
    */

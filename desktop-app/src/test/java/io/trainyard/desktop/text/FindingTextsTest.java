@@ -58,6 +58,7 @@ class FindingTextsTest {
               "diese 200 Elemente würden wohl helfen: Mit allen statt der Hälfte sinkt der Fehler eines Nächste-Nachbarn-Modells um 17 %",
               200, 17);
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
+      case WITHOUT_TREES -> of("weil der Worker XGBoost nicht laden konnte");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
     };
   }

@@ -120,7 +120,7 @@ final class RunCard extends VBox {
       return texts.get("overview.paused");
     }
     if (RunTexts.isFinishing(run)) {
-      return texts.get("overview.finishing");
+      return texts.get(RunTexts.growsTrees(run) ? "run.figure.trees" : "overview.finishing");
     }
     return RunTexts.remaining(run, context.clock().instant())
         .map(left -> texts.get("overview.left", texts.formats().duration(left)))

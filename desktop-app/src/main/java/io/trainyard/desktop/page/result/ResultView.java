@@ -58,6 +58,7 @@ public final class ResultView extends VBox {
       if (!assessment.findings().isEmpty()) {
         verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
       }
+      verdict.showMembers(assessment);
       evidence.show(shown, assessment);
     } else {
       evidence.showItems(assessment);

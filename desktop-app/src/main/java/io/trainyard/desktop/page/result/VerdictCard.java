@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
@@ -27,6 +28,7 @@ final class VerdictCard extends VBox {
   private final Translations texts;
   private final EstimateTexts words;
   private final Consumer<Remedy> apply;
+  private VBox statement = new VBox();
 
   /**
    * Creates the card.
@@ -47,17 +49,24 @@ final class VerdictCard extends VBox {
     List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
     (nearChance || !leading.isEmpty() ? StatusTone.WARNING : StatusTone.NEUTRAL).applyTo(this);
     getChildren().setAll(leading.stream().map(this::line).toList());
-    getChildren()
-        .add(
-            estimate == null
-                ? LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium")
-                : verdict(estimate));
+    statement =
+        estimate == null
+            ? new VBox(LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium"))
+            : verdict(estimate);
+    getChildren().add(statement);
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())
         .forEach(finding -> getChildren().add(line(finding)));
   }
 
-  private Node verdict(Estimate estimate) {
+  /** Adds a line to the verdict that is shown, if the model has trees. */
+  void showMembers(Assessment assessment) {
+    words
+        .members(assessment)
+        .ifPresent(text -> statement.getChildren().add(LabelFactory.wrapped(text, "muted")));
+  }
+
+  private VBox verdict(Estimate estimate) {
     String expectation = words.expectation(estimate);
     String evidence =
         words.baseline(estimate)

@@ -205,7 +205,8 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
           ended == null ? "" : texts.get("run.figure.ended", formats().time(ended)));
     }
     if (RunTexts.isFinishing(run)) {
-      return figure("remaining", LocalFormats.NONE, texts.get("run.figure.finishing"));
+      String key = RunTexts.growsTrees(run) ? "run.figure.trees" : "run.figure.finishing";
+      return figure("remaining", LocalFormats.NONE, texts.get(key));
     }
     Duration left = remainingTime();
     return figure(

@@ -7,6 +7,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -128,6 +129,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     if (estimate.beatsBaseline()) {
       columns();
     }
+    MemberSentence.PLAIN.of(assessment).ifPresent(this::sentence);
   }
 
   private static List<ClassFigures> weakest(List<ClassFigures> classes) {

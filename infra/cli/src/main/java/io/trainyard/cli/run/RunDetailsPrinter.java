@@ -196,7 +196,7 @@ final class RunDetailsPrinter {
     List<WorkerCountChange> workers = result.workers();
     workers(workers == null ? null : RunWorkersText.of(workers));
     line("model id", result.modelId());
-    line("size", text.size(run.hyperparameters().folds()));
+    line("size", text.size(run.hyperparameters()));
     confusion(Objects.requireNonNull(assessment), result);
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.NumberErrors;
@@ -37,10 +38,11 @@ public record RunResultText(RunResult result) {
             QuantityFormat.rate(result.imagesPerSecond()));
   }
 
-  public String size(int folds) {
+  public String size(Hyperparameters settings) {
+    int folds = settings.folds();
     return (folds == 1 ? "" : folds + " networks of ")
         + QuantityFormat.count(result.parameters())
-        + " parameters, "
+        + (settings.trees() ? " parameters with trees, " : " parameters, ")
         + QuantityFormat.bytes(result.modelBytes());
   }
 }

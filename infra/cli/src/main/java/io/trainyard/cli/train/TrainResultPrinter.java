@@ -49,7 +49,7 @@ record TrainResultPrinter(
     labelled("Model: " + result.modelId());
     labelled(
         "       "
-            + text.size(run.hyperparameters().folds())
+            + text.size(run.hyperparameters())
             + "; `trainyard model download last` saves it as a file");
     labelled("More:  `trainyard report last` saves the charts and the worst mistakes");
   }

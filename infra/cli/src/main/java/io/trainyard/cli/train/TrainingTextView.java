@@ -50,6 +50,7 @@ final class TrainingTextView implements TrainingView {
   private int attempt;
   private int shownWorkers;
   private int folds = 1;
+  private boolean trees;
 
   TrainingTextView(
       TerminalOutput commandOutput,
@@ -72,6 +73,7 @@ final class TrainingTextView implements TrainingView {
     }
     polled = Encoder.of(run.hyperparameters()).isPresent();
     folds = run.hyperparameters().folds();
+    trees = run.hyperparameters().trees();
     Lineage parent = run.parent();
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
@@ -192,6 +194,9 @@ final class TrainingTextView implements TrainingView {
                 score == null ? "" : ", validation " + ScoreText.named(score),
                 QuantityFormat.rate(epoch.imagesPerSecond()),
                 QuantityFormat.seconds(epoch.seconds())));
+    if (trees && epoch.epoch() == epoch.epochs()) {
+      line("growing trees");
+    }
   }
 
   /** Their lines would push the choice of the model and the warnings off the screen. */

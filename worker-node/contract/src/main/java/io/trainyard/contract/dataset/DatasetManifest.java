@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param origins null for IDX files and in older manifests
  * @param labelFloats how many 64-bit floats a label has in a chunk; null if it has two bytes, as
  *     classes and the numbers of older datasets do
+ * @param testDrawn true if the user neither gave nor sized the test items, and they were drawn at
+ *     random, so that folds may learn them; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetManifest(
@@ -41,7 +43,8 @@ public record DatasetManifest(
     @Nullable Preparation preparation,
     @Nullable StoredGroups groups,
     @Nullable StoredOrigins origins,
-    @Nullable Integer labelFloats) {
+    @Nullable Integer labelFloats,
+    @Nullable Boolean testDrawn) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
 
@@ -83,6 +86,7 @@ public record DatasetManifest(
         preparation,
         groups,
         origins,
+        null,
         null);
   }
 

@@ -159,6 +159,10 @@ public enum ReasonCode {
   CNN_MAY_BE_BETTER,
   /** The dataset is small, so the model is the average of several networks (folds). */
   TRAINS_FOLDS,
+  /** The choice includes trees. */
+  GROWS_TREES,
+  /** The dataset cannot have trees (the most columns, the most classes). */
+  TREES_NEED_TABLE,
   /** The dataset has too few items, or groups of items, for the folds (most folds). */
   FOLDS_NEED_ITEMS,
   /** The networks of all folds do not fit into the memory of a worker (most folds). */

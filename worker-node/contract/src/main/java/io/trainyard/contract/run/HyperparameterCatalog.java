@@ -63,6 +63,9 @@ public final class HyperparameterCatalog {
           new Choice(List.of(TabularRecipe.PLAIN, TabularRecipe.NAME)),
           model -> model == ModelType.MLP ? TabularRecipe.PLAIN : null);
 
+  public static final HyperparameterDefinition<Boolean> TREES =
+      new HyperparameterDefinition<>(
+          "trees", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null);
   public static final HyperparameterDefinition<List<Integer>> UNITS = layers("units", 8, 4096);
   public static final HyperparameterDefinition<List<Integer>> FILTERS = layers("filters", 5, 512);
   public static final HyperparameterDefinition<Double> DROPOUT = number("dropout", NETWORK, 0.9);
@@ -103,6 +106,7 @@ public final class HyperparameterCatalog {
           SEED,
           ENCODER,
           RECIPE,
+          TREES,
           UNITS,
           FILTERS,
           DROPOUT,

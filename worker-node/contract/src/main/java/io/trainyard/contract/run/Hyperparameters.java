@@ -103,6 +103,11 @@ public record Hyperparameters(
         .intValue();
   }
 
+  /** Whether decision trees learn beside each network. */
+  public boolean trees() {
+    return HyperparameterValidation.valueOf(this, HyperparameterCatalog.TREES).orElse(false);
+  }
+
   /** A copy with another number of epochs. */
   public Hyperparameters withEpochs(int other) {
     return new Hyperparameters(other, batchSize, learningRate, seed, additional);

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     computers
  * @param choice why the master has chosen the model type; null if the request named it
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
- * @param derivedInputs true if the dataset had such inputs at the submission, otherwise null
+ * @param newerDataset true if workers of 0.2.0 would misread the dataset: it has derived inputs, or
+ *     test items that the folds learn. Otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -26,7 +27,7 @@ public record RunSpec(
     @Nullable Integer workers,
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
-    @Nullable Boolean derivedInputs) {
+    @Nullable Boolean newerDataset) {
   public RunSpec {
     tags = List.copyOf(tags);
   }
@@ -68,13 +69,13 @@ public record RunSpec(
   /** A copy with this name. */
   public RunSpec withName(String newName) {
     return new RunSpec(
-        model, dataset, hyperparameters, newName, tags, workers, choice, predict, derivedInputs);
+        model, dataset, hyperparameters, newName, tags, workers, choice, predict, newerDataset);
   }
 
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, why, predict, derivedInputs);
+        model, dataset, hyperparameters, name, tags, workers, why, predict, newerDataset);
   }
 
   /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
@@ -90,11 +91,11 @@ public record RunSpec(
   /** A copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, choice, kind, derivedInputs);
+        model, dataset, hyperparameters, name, tags, workers, choice, kind, newerDataset);
   }
 
-  /** A copy that records whether the dataset has derived inputs. */
-  public RunSpec withDerivedInputs(@Nullable Boolean has) {
+  /** A copy that records whether older workers would misread its dataset. */
+  public RunSpec withNewerDataset(@Nullable Boolean has) {
     return new RunSpec(model, dataset, hyperparameters, name, tags, workers, choice, predict, has);
   }
 }

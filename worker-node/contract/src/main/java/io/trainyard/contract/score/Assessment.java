@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param columns names for the values of the items; empty for pictures
  * @param verdict the estimate in English, after the findings that lead it; only in REST answers
  * @param confusion of the items of the estimate
+ * @param members the network and each kind of trees alone; empty for a model without trees
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -36,7 +37,8 @@ public record Assessment(
     ItemPage doubtfulLabels,
     List<String> columns,
     @Nullable String verdict,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberScore> members) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -52,6 +54,7 @@ public record Assessment(
     importance = List.copyOf(importance);
     columns = List.copyOf(columns);
     confusion = confusion == null ? List.of() : List.copyOf(confusion);
+    members = members == null ? List.of() : List.copyOf(members);
   }
 
   /** An assessment without a verdict and a confusion matrix. */
@@ -76,6 +79,7 @@ public record Assessment(
         doubtfulLabels,
         columns,
         null,
+        List.of(),
         List.of());
   }
 
@@ -153,6 +157,7 @@ public record Assessment(
         doubtful,
         names,
         words,
-        confusion);
+        confusion,
+        members);
   }
 }

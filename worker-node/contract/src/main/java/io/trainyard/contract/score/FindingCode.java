@@ -40,7 +40,9 @@ public enum FindingCode {
    * The dataset has columns that determine the label (their names, the options that leave them
    * out). It stands before the estimate, too, and only in an assessment.
    */
-  LABEL_GIVEN_AWAY;
+  LABEL_GIVEN_AWAY,
+  /** The worker could not load the library that grows trees. */
+  WITHOUT_TREES;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -28,6 +28,6 @@ public record SearchFinal(RunSpec defaultRun, @Nullable List<String> additions) 
     return new RunSpec(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
         .derivedFrom(defaultRun)
         .withPredict(defaultRun.predict())
-        .withDerivedInputs(defaultRun.derivedInputs());
+        .withNewerDataset(defaultRun.newerDataset());
   }
 }

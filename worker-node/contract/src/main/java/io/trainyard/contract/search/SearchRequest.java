@@ -128,7 +128,7 @@ public record SearchRequest(
         spec.workers() == null ? 1 : spec.workers(),
         spec.choice(),
         spec.predict(),
-        spec.derivedInputs());
+        spec.newerDataset());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

@@ -98,7 +98,7 @@ public final class TrialSettingsGenerator {
         .toSpec(common.model())
         .derivedFrom(common)
         .withPredict(common.predict())
-        .withDerivedInputs(common.derivedInputs());
+        .withNewerDataset(common.newerDataset());
   }
 
   private static @Nullable String nameOf(@Nullable String search, int number) {

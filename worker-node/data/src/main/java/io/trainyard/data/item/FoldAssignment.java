@@ -5,9 +5,9 @@ import java.util.stream.IntStream;
 
 /**
  * Assigns the pooled items of a dataset to folds, and to the two halves of their fold. A position
- * counts the training items first, then the validation items. Groups stay together, and each fold
- * gets its share of each class or range of numbers; with a split by time, each fold is a period.
- * The result is the same everywhere. Immutable.
+ * counts the items of the splits in their order. Groups stay together, and each fold gets its share
+ * of each class or range of numbers; with a split by time, each fold is a period. The result is the
+ * same everywhere. Immutable.
  */
 public final class FoldAssignment {
   private final byte[] folds;

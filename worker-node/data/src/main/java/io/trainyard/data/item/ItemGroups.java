@@ -11,6 +11,7 @@ public final class ItemGroups {
   private final int training;
   private final int validation;
   private final boolean byTime;
+  private final boolean testDrawn;
 
   /**
    * Copies the groups of a dataset with so many training and validation items.
@@ -19,7 +20,13 @@ public final class ItemGroups {
    * @param byTime whether the dataset is split by time; later groups then have higher numbers
    */
   public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
-    this.groups = groups.clone();
+    this(groups.clone(), training, validation, byTime, false);
+  }
+
+  private ItemGroups(
+      int[] groups, int training, int validation, boolean byTime, boolean testDrawn) {
+    this.testDrawn = testDrawn;
+    this.groups = groups;
     this.training = training;
     this.validation = validation;
     this.byTime = byTime;
@@ -29,6 +36,15 @@ public final class ItemGroups {
   public static ItemGroups none(long training, long validation) {
     return new ItemGroups(
         new int[0], Math.toIntExact(training), Math.toIntExact(validation), false);
+  }
+
+  /** The same groups for test items that were drawn at random, without the user asking for them. */
+  public ItemGroups withDrawnTest() {
+    return new ItemGroups(groups, training, validation, byTime, true);
+  }
+
+  public boolean testDrawn() {
+    return testDrawn;
   }
 
   /** The same number for the items of one group, in whichever split they are. */
@@ -50,7 +66,7 @@ public final class ItemGroups {
     return byTime;
   }
 
-  /** The groups of the first items, counted through the training and validation split. */
+  /** The groups of the first items, counted through the splits in their order. */
   int[] first(int items) {
     return IntStream.range(0, items).map(this::at).toArray();
   }

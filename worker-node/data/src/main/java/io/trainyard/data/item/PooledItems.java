@@ -1,20 +1,34 @@
 package io.trainyard.data.item;
 
+import java.util.List;
 import java.util.stream.IntStream;
 
-/** The training and validation items together, at the positions of a {@link FoldAssignment}. */
-public record PooledItems(InMemorySplitData training, InMemorySplitData validation) {
+/**
+ * The items of several splits together, at the positions of a {@link FoldAssignment}.
+ *
+ * @param splits the first two or three, in the order of {@link Split}
+ */
+public record PooledItems(List<InMemorySplitData> splits) {
   public int items() {
-    return Math.toIntExact(training.items() + validation.items());
+    return Math.toIntExact(splits.stream().mapToLong(SplitData::items).sum());
   }
 
   public Split splitOf(int position) {
-    return position < training.items() ? Split.TRAINING : Split.VALIDATION;
+    long training = splits.get(0).items();
+    if (position < training) {
+      return Split.TRAINING;
+    }
+    return position < training + splits.get(1).items() ? Split.VALIDATION : Split.TEST;
   }
 
   /** The index of an item in its split. */
   public int indexOf(int position) {
-    return position < training.items() ? position : position - (int) training.items();
+    return (int)
+        switch (splitOf(position)) {
+          case TRAINING -> position;
+          case VALIDATION -> position - splits.get(0).items();
+          case TEST -> position - splits.get(0).items() - splits.get(1).items();
+        };
   }
 
   /** The first value of an item's label. */
@@ -48,6 +62,11 @@ public record PooledItems(InMemorySplitData training, InMemorySplitData validati
   }
 
   private InMemorySplitData dataOf(int position) {
-    return splitOf(position) == Split.TRAINING ? training : validation;
+    return splits.get(
+        switch (splitOf(position)) {
+          case TRAINING -> 0;
+          case VALIDATION -> 1;
+          case TEST -> 2;
+        });
   }
 }

@@ -19,6 +19,7 @@ public final class SplitAssignment {
   private final int items;
   private final BitSet validation = new BitSet();
   private final BitSet test = new BitSet();
+  private boolean testDrawn;
 
   private SplitAssignment(long items) {
     this.items = Math.toIntExact(items);
@@ -38,6 +39,13 @@ public final class SplitAssignment {
       splits.validation.set(index, split == Split.VALIDATION);
       splits.test.set(index, split == Split.TEST);
     }
+    return splits;
+  }
+
+  /** The same for test items that nobody asked for, and that were drawn at random. */
+  public static SplitAssignment withDrawnTest(int items, IntFunction<Split> choice) {
+    SplitAssignment splits = of(items, choice);
+    splits.testDrawn = true;
     return splits;
   }
 
@@ -84,6 +92,10 @@ public final class SplitAssignment {
 
   private static boolean isChosen(long index, int block, long salt) {
     return index % block == Long.remainderUnsigned(SeedMixer.mix(salt, index / block), block);
+  }
+
+  public boolean testDrawn() {
+    return testDrawn;
   }
 
   public Split splitOf(long index) {

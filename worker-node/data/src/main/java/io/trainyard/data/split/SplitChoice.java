@@ -9,6 +9,7 @@ import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -79,10 +80,12 @@ public record SplitChoice(StagedPool pool, HoldOut holdOut) {
         pool.hasValidation()
             ? new BitSet()
             : draw(rest, strata, groups, VALIDATION_SHARE, classes ? 1 : 0);
-    return SplitAssignment.of(
-        pool.unsplit(),
+    IntFunction<Split> splitOf =
         item ->
-            test.get(item) ? Split.TEST : validation.get(item) ? Split.VALIDATION : Split.TRAINING);
+            test.get(item) ? Split.TEST : validation.get(item) ? Split.VALIDATION : Split.TRAINING;
+    return pool.hasTest() || holdOut.share() > 0
+        ? SplitAssignment.of(pool.unsplit(), splitOf)
+        : SplitAssignment.withDrawnTest(pool.unsplit(), splitOf);
   }
 
   private BitSet draw(int[] items, int[] strata, int[] groups, double share, int servedFirst) {

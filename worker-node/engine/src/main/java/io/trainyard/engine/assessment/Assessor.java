@@ -39,7 +39,7 @@ public final class Assessor {
                         new Position(held.split(), held.index()), held.label(), held.answer()))
             .toList();
     Optional<Evidence> evidence =
-        Evidence.of(training, heldOut, AveragingGain.of(training, networks));
+        Evidence.of(training, heldOut, AveragingGain.of(training, networks, heldOut));
     return evidence.isEmpty()
         ? Optional.empty()
         : Optional.of(explain(training, networks, heldOut, evidence.get(), curve));
@@ -54,8 +54,7 @@ public final class Assessor {
       throws IOException {
     boolean trainingHeldOut =
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
-    List<JudgedAnswer> learned =
-        learned(training, networks, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
+    List<JudgedAnswer> learned = learned(training, trainingHeldOut ? ENOUGH_LEARNED : MOST_LEARNED);
     Judge judge = training.judge();
     List<JudgedAnswer> worst = judge.worst(evidence.answers()).limit(MOST_WORST).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
@@ -76,12 +75,14 @@ public final class Assessor {
         describer.describe(doubtful),
         List.of(),
         /* verdict= */ null,
-        judge.confusion(evidence.answers()));
+        judge.confusion(evidence.answers()),
+        MemberScores.of(training, evidence));
   }
 
-  /** The model's answers for some of its training items. */
-  private static List<JudgedAnswer> learned(
-      FinishedTraining training, ItemAnswerer networks, int most) throws IOException {
+  /** The networks' answers for some of their training items. */
+  private static List<JudgedAnswer> learned(FinishedTraining training, int most)
+      throws IOException {
+    ItemAnswerer networks = ItemAnswerer.withoutTrees(training);
     List<Network> all = training.model().networks();
     long count = Math.max(FEWEST_LEARNED, Math.min(most, training.passes() / 2 / all.size()));
     List<JudgedAnswer> answers = new ArrayList<>();

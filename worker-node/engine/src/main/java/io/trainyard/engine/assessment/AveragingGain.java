@@ -2,12 +2,14 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Judge;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Mean;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * How much better the mean of the folds' networks is than one of them, measured on test items,
- * which none of them has learned.
+ * which none of them has learned. Without such items, a usual gain stands in.
  */
 final class AveragingGain {
 
@@ -16,6 +18,9 @@ final class AveragingGain {
 
   /** A handful of test items can show any gain by chance. */
   private static final double MOST_GAIN_OF_ITEM = 0.02;
+
+  /** The share of its error that a mean saves, on public tables and photos. */
+  private static final double USUAL_SAVING = 0.05;
 
   private final FinishedTraining training;
   private final ItemAnswerer answers;
@@ -29,9 +34,14 @@ final class AveragingGain {
   }
 
   /** The gained accuracy, or the saved share of the error; 0 for one network. */
-  static double of(FinishedTraining training, ItemAnswerer answers) throws IOException {
+  static double of(FinishedTraining training, ItemAnswerer answers, List<JudgedAnswer> heldOut)
+      throws IOException {
     if (!training.hasFolds()) {
       return 0;
+    }
+    if (training.job().learnsTest()) {
+      boolean share = training.job().layout().target().metric().isShare();
+      return USUAL_SAVING * (share ? Mean.errorOf(heldOut).value() : 1);
     }
     AveragingGain gain = new AveragingGain(training, answers);
     long affordable = training.passes() / 8 / training.model().networks().size();

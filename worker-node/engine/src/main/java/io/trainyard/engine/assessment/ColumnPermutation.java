@@ -1,7 +1,6 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.ColumnImportance;
-import io.trainyard.data.item.Split;
 import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.SideBySide;
@@ -50,7 +49,8 @@ final class ColumnPermutation {
     List<Network> all = training.model().networks();
     for (int row = 0; row < sample.size(); row++) {
       HeldOutAnswer held = sample.get(row);
-      List<Network> networks = held.split() == Split.TEST ? all : List.of(all.get(held.fold()));
+      List<Network> networks =
+          training.job().isApart(held.split()) ? all : List.of(all.get(held.fold()));
       byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
     boolean folds = byNetworks.size() > 1;
@@ -85,11 +85,12 @@ final class ColumnPermutation {
   }
 
   /**
-   * The first rows of the splits. With folds, a test row would cost a pass through each network.
+   * The first rows of the splits. With folds, a test row that stays apart would cost a pass through
+   * each network.
    */
   private static List<HeldOutAnswer> sample(FinishedTraining training, long most) {
     List<HeldOutAnswer> pooled =
-        training.heldOut().stream().filter(held -> held.split() != Split.TEST).toList();
+        training.heldOut().stream().filter(held -> !training.job().isApart(held.split())).toList();
     boolean pooledOnly = training.hasFolds() && !pooled.isEmpty();
     return (pooledOnly ? pooled : training.heldOut())
         .stream()

@@ -16,6 +16,9 @@ record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
    */
   static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
     Estimator estimator = new Estimator(training::groupOf, training.judge());
+    if (training.job().learnsTest()) {
+      return Optional.of(new Evidence(estimator.ofFolds(all, gain), all));
+    }
     List<JudgedAnswer> test =
         all.stream().filter(answer -> answer.position().split() == Split.TEST).toList();
     List<JudgedAnswer> pooled =

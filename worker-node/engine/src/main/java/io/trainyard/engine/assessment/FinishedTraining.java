@@ -33,13 +33,18 @@ public record FinishedTraining(
     return job.layout().target().judge(provenance().labels(), provenance()::calibrated);
   }
 
+  /** Whether the run was to have trees, but has none. */
+  boolean lacksTrees() {
+    return job.hyperparameters().trees() && model.trees().get(0).byKind().isEmpty();
+  }
+
   boolean hasFolds() {
     return model.networks().size() > 1;
   }
 
   /** The splits that the model has learned. */
   List<Split> learnedSplits() {
-    return hasFolds() ? List.of(Split.TRAINING, Split.VALIDATION) : List.of(Split.TRAINING);
+    return job.learnedSplits();
   }
 
   long learnedItems() {

@@ -8,14 +8,16 @@ import io.trainyard.engine.targets.JudgedAnswer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/** Lets the networks of a training answer items. Not thread-safe. */
+/** Lets the networks of a training answer items, each with its trees. Not thread-safe. */
 final class ItemAnswerer {
 
   private final FinishedTraining training;
   private final Batch batch;
   private final Runnable step;
+  private final BiFunction<List<Network>, Batch, float[]> answers;
 
   ItemAnswerer(FinishedTraining training) {
     this(training, training.step());
@@ -25,6 +27,17 @@ final class ItemAnswerer {
    * @param step called after each batch
    */
   ItemAnswerer(FinishedTraining training, Runnable step) {
+    this(training, step, training.model()::answers);
+  }
+
+  /** Leaves the trees out, which know their training items much better than a network does. */
+  static ItemAnswerer withoutTrees(FinishedTraining training) {
+    return new ItemAnswerer(training, training.step(), TrainedModel::meanAnswers);
+  }
+
+  private ItemAnswerer(
+      FinishedTraining training, Runnable step, BiFunction<List<Network>, Batch, float[]> answers) {
+    this.answers = answers;
     this.step = step;
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
@@ -39,7 +52,7 @@ final class ItemAnswerer {
       items
           .subList(first, Math.min(items.size(), first + batch.capacity()))
           .forEach(item -> batch.add(item.numbers()));
-      float[] flat = TrainedModel.meanAnswers(networks, batch);
+      float[] flat = answers.apply(networks, batch);
       for (int i = 0; i < batch.items(); i++) {
         outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
       }

@@ -3,6 +3,7 @@ package io.trainyard.engine.calibration;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.familiarity.ColumnRanges;
 import io.trainyard.engine.familiarity.ColumnSurvey;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the items of a training, and summarises them in the way that suits their kind. */
 record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) {
@@ -44,7 +46,8 @@ record FamiliarityFitter(ModelProvenance model, TrainingJob job, Runnable step) 
 
   private ColumnRanges ranges(List<InputColumn> columns) throws IOException {
     ColumnSurvey survey = new ColumnSurvey(columns);
-    for (SplitData split : List.of(job.training(), job.validation())) {
+    for (SplitData split :
+        Stream.of(Split.values()).filter(one -> !job.isApart(one)).map(job::split).toList()) {
       read(split, split.items(), ColumnRanges.size(columns), item -> survey.add(item.features()));
     }
     return survey.ranges();

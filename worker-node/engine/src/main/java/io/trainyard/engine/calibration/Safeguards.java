@@ -2,7 +2,6 @@ package io.trainyard.engine.calibration;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
-import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -49,12 +48,11 @@ public final class Safeguards {
   private static ModelProvenance measured(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, Runnable step)
       throws IOException {
-    // With several networks, the answers for test items are already those of their mean.
-    List<HeldOutAnswer> single = heldOut.stream().filter(one -> one.split() != Split.TEST).toList();
+    List<HeldOutAnswer> single = heldOut.stream().filter(one -> !job.isApart(one.split())).toList();
     Target target = job.layout().target();
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
-            ? target.calibrateMean(single, answers(model.networks(), job.test(), step))
+            ? target.calibrateMean(single, answers(model, job.test(), step))
             : target.calibrate(heldOut);
     return model
         .provenance()
@@ -62,15 +60,20 @@ public final class Safeguards {
         .withMargin(calibration.margin());
   }
 
-  /** Stored splits are interleaved, so their first items come from all parts. */
-  private static EnsembleAnswers answers(List<Network> networks, SplitData test, Runnable step)
+  /**
+   * Stored splits are interleaved, so their first items come from all parts. If the folds have
+   * learned the test items, the networks differ less on them, and the correction is a cautious one.
+   */
+  private static EnsembleAnswers answers(TrainedModel model, SplitData test, Runnable step)
       throws IOException {
+    List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();
     Batch batch = networks.get(0).newBatch(BATCH);
     int outputs = networks.get(0).layout().target().outputs();
     try (ItemStream stream = test.inOrder()) {
       while (items.size() < MAX_ITEMS && stream.next(batch)) {
-        List<float[]> answers = networks.stream().map(network -> network.predict(batch)).toList();
+        List<float[]> answers =
+            networks.stream().map(one -> model.answers(List.of(one), batch)).toList();
         for (int item = 0; item < batch.items(); item++) {
           int from = item * outputs;
           items.add(

@@ -1,6 +1,10 @@
 package io.trainyard.engine.graph;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
 import onnx.Onnx.AttributeProto.AttributeType;
@@ -20,18 +24,28 @@ public final class OnnxAttribute {
   }
 
   public static AttributeProto of(String name, long[] values) {
-    return named(name, AttributeType.INTS)
-        .addAllInts(LongStream.of(values).boxed().toList())
-        .build();
+    AttributeProto.Builder attribute = named(name, AttributeType.INTS);
+    LongStream.of(values).forEach(attribute::addInts);
+    return attribute.build();
   }
 
   public static AttributeProto of(String name, List<String> values) {
-    List<ByteString> texts = values.stream().map(ByteString::copyFromUtf8).toList();
+    Map<String, ByteString> same = new HashMap<>();
+    List<ByteString> texts =
+        values.stream()
+            .map(value -> same.computeIfAbsent(value, ByteString::copyFromUtf8))
+            .toList();
     return named(name, AttributeType.STRINGS).addAllStrings(texts).build();
   }
 
   public static AttributeProto of(String name, String value) {
     return named(name, AttributeType.STRING).setS(ByteString.copyFromUtf8(value)).build();
+  }
+
+  public static AttributeProto ofFloats(String name, int count, IntToDoubleFunction value) {
+    AttributeProto.Builder attribute = named(name, AttributeType.FLOATS);
+    IntStream.range(0, count).forEach(i -> attribute.addFloats((float) value.applyAsDouble(i)));
+    return attribute.build();
   }
 
   /** Not for 0, which would be omitted. */

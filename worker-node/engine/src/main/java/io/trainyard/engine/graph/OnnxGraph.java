@@ -26,7 +26,7 @@ public final class OnnxGraph {
 
   private static final int ML_OPERATORS = 2;
   private static final String ML = "ai.onnx.ml";
-  private static final Set<String> OF_ML = Set.of("LabelEncoder");
+  private static final Set<String> OF_ML = Set.of("LabelEncoder", "TreeEnsembleRegressor");
 
   private final GraphProto.Builder graph = GraphProto.newBuilder().setName("model");
   private final Set<String> names = new HashSet<>();

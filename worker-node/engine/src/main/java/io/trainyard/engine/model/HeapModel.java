@@ -4,6 +4,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.architecture.DenseArchitecture;
+import io.trainyard.engine.trees.AddedTrees;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;
@@ -35,6 +36,7 @@ public final class HeapModel implements PredictingModel {
   private final NetworkLayout layout;
   private final int[] featureOrder;
   private final List<float[]> parameters;
+  private final List<AddedTrees> trees;
   private final @Nullable Familiarity familiarity;
 
   private final Queue<Single> waiting = new ConcurrentLinkedQueue<>();
@@ -53,11 +55,15 @@ public final class HeapModel implements PredictingModel {
   }
 
   HeapModel(
-      ModelProvenance provenance, List<float[]> parameters, @Nullable Familiarity familiarity) {
+      ModelProvenance provenance,
+      List<float[]> parameters,
+      List<AddedTrees> trees,
+      @Nullable Familiarity familiarity) {
     this.provenance = provenance;
     this.layout = provenance.layout();
     this.featureOrder = layout.featureOrder();
     this.parameters = List.copyOf(parameters);
+    this.trees = List.copyOf(trees);
     this.familiarity = familiarity;
   }
 
@@ -117,7 +123,7 @@ public final class HeapModel implements PredictingModel {
     items.forEach(batch::add);
     List<SimdNetwork> all = networks();
     float[][] answers = new float[all.size()][];
-    IntConsumer ask = i -> answers[i] = answers(all.get(i), batch);
+    IntConsumer ask = i -> answers[i] = trees.get(i).mixInto(answers(all.get(i), batch), batch);
     if (items.size() < ITEMS_WORTH_THREADS) {
       IntStream.range(0, answers.length).forEach(ask);
     } else {

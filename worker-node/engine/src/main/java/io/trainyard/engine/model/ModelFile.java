@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * The file format of a trained model: a zip that plain DL4J can open, with the provenance, the
- * class names, a README and {@link Attachment}s. Of several networks, DL4J opens the first; the
- * others have only their parameters, and none has an updater state. Entries are stored without
+ * class names, a README, trees and {@link Attachment}s. Of several networks, DL4J opens the first;
+ * the others have only their parameters, and none has an updater state. Entries are stored without
  * compression. The same model always gives the same bytes. Thread-safe.
  */
 public final class ModelFile {
@@ -50,6 +50,7 @@ public final class ModelFile {
           model.network().dl4jConfigurationJson().getBytes(StandardCharsets.UTF_8);
       zip.add(CONFIGURATION, out -> out.write(configuration));
       addArrays(model.networks(), zip);
+      TreeEntries.write(model.trees(), zip);
       byte[] provenance = Json.bytes(model.provenance());
       zip.add(PROVENANCE, out -> out.write(provenance));
       byte[] labels = lines(model.provenance().labels()).getBytes(StandardCharsets.UTF_8);
@@ -74,6 +75,7 @@ public final class ModelFile {
 
   private static Set<String> entries(TrainedModel model) {
     Set<String> entries = new HashSet<>(ModelFileEntries.coefficients(model.provenance()));
+    entries.addAll(TreeEntries.of(model.trees()).keySet());
     model.attachments().keySet().forEach(attachment -> entries.add(attachment.entry()));
     if (model.familiarity() != null) {
       entries.add(FAMILIARITY);

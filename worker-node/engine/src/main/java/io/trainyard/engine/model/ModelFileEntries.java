@@ -24,6 +24,7 @@ final class ModelFileEntries {
       Stream.of(
               REQUIRED.stream(),
               ALL_COEFFICIENTS.stream(),
+              TreeEntries.names(IntStream.range(0, ModelProvenance.MAX_NETWORKS)),
               Stream.of(
                   ModelFile.UPDATER_STATE,
                   ModelFile.FAMILIARITY,
@@ -52,8 +53,10 @@ final class ModelFileEntries {
   /** The file has the parameters of exactly the networks that its provenance states. */
   static void checkNetworks(ZipFile zip, ModelProvenance provenance) {
     coefficients(provenance).forEach(name -> require(zip, name));
-    ALL_COEFFICIENTS.stream()
-        .skip(provenance.networkCount())
+    Stream.concat(
+            ALL_COEFFICIENTS.stream().skip(provenance.networkCount()),
+            TreeEntries.names(
+                IntStream.range(provenance.networkCount(), ModelProvenance.MAX_NETWORKS)))
         .filter(name -> zip.getEntry(name) != null)
         .forEach(ModelFileEntries::refuse);
   }

@@ -9,6 +9,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.trees.AddedTrees;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -62,7 +63,11 @@ final class ModelFileReader {
           for (String entry : ModelFileEntries.coefficients(provenance)) {
             networks.add(array(zip, entry, parameters).toArray());
           }
-          return new HeapModel(provenance, networks, familiarity(zip, provenance).orElse(null));
+          return new HeapModel(
+              provenance,
+              networks,
+              TreeEntries.read(zip, provenance),
+              familiarity(zip, provenance).orElse(null));
         });
   }
 
@@ -84,7 +89,11 @@ final class ModelFileReader {
             networks.add(mapped(zip, entry, parameters));
           }
           return new ModelParameters(
-              provenance, networks, familiarity(zip, provenance).orElse(null), null);
+              provenance,
+              networks,
+              TreeEntries.read(zip, provenance),
+              familiarity(zip, provenance).orElse(null),
+              null);
         });
   }
 
@@ -177,13 +186,16 @@ final class ModelFileReader {
       }
     }
     var unused = familiarity(zip, provenance);
+    TreeEntries.read(zip, provenance);
     return provenance;
   }
 
   private static TrainedModel read(ZipFile zip, boolean toLearnOn) throws IOException {
     ModelProvenance provenance = provenance(zip);
     Optional<Familiarity> test = familiarity(zip, provenance);
-    TrainedModel model = networks(zip, provenance, toLearnOn);
+    layout(provenance);
+    List<AddedTrees> trees = TreeEntries.read(zip, provenance);
+    TrainedModel model = networks(zip, provenance, toLearnOn).withTrees(trees);
     return test.map(model::with).orElse(model);
   }
 

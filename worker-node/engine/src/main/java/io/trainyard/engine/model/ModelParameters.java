@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.trees.AddedTrees;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,18 +11,20 @@ import org.jspecify.annotations.Nullable;
  * A trained model without a network that could compute, for exports to other formats.
  *
  * @param networks the parameters of each network in DL4J's flat order, as little-endian floats
+ * @param trees one for each network
  * @param familiarity null if the model has no test for unfamiliar items
  * @param threshold see {@link Threshold}; null if the more probable class wins
  */
 public record ModelParameters(
     ModelProvenance provenance,
     List<ByteBuffer> networks,
+    List<AddedTrees> trees,
     @Nullable Familiarity familiarity,
     @Nullable Double threshold) {
 
   /** Only a model of two classes takes it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(
-        provenance, networks, familiarity, provenance.classes() == 2 ? stored : null);
+        provenance, networks, trees, familiarity, provenance.classes() == 2 ? stored : null);
   }
 }

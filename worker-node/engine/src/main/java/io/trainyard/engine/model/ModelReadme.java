@@ -24,7 +24,10 @@ public final class ModelReadme {
   /** What the READMEs and programs for all kinds of data share, with the parts of the label. */
   public static Templates templates(ModelProvenance model, @Nullable Double threshold) {
     NetworkLayout layout = model.layout();
-    boolean plain = model.networkCount() == 1 && model.temperature() == null;
+    boolean plain =
+        model.networkCount() == 1
+            && model.temperature() == null
+            && !model.hyperparameters().trees();
     return ModelExports.label(model, threshold)
         .templates()
         .over(Templates.beside(ModelReadme.class))
@@ -35,6 +38,7 @@ public final class ModelReadme {
         .with("plain", plain)
         .with("method", plain ? "network.output" : "respond.apply")
         .with("several", model.networkCount() > 1)
+        .with("trees", model.hyperparameters().trees())
         .with("networks", model.networkCount())
         .with("minProbability", Temperature.MIN_PROBABILITY)
         .withOptional("temperature", model.temperature());
@@ -45,11 +49,13 @@ public final class ModelReadme {
     boolean several = entries.contains(ModelFile.coefficients(1));
     boolean familiarity = entries.contains(ModelFile.FAMILIARITY);
     boolean assessment = entries.contains(Attachment.ASSESSMENT.entry());
-    if (!several && !familiarity && !assessment) {
+    boolean trees = entries.stream().anyMatch(name -> name.startsWith("trees-"));
+    if (!several && !trees && !familiarity && !assessment) {
       return "";
     }
     return Templates.beside(ModelReadme.class)
         .with("several", several)
+        .with("trees", trees)
         .with("familiarity", familiarity)
         .with("assessment", assessment)
         .fill("other-files.md");

@@ -5,9 +5,11 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.trees.AddedTrees;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One or several trained networks with their provenance. The model's answer is the mean of theirs.
- * Not thread-safe.
+ * One or several trained networks with their trees and provenance. The model's answer is the mean
+ * of theirs. Not thread-safe.
  */
 public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH = 256;
@@ -25,6 +27,7 @@ public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH_NUMBERS = MAX_BATCH * 28 * 28;
 
   private final List<Network> networks;
+  private final List<AddedTrees> trees;
   private final ModelProvenance provenance;
   private final Map<Attachment, byte[]> attachments;
   private final @Nullable Familiarity familiarity;
@@ -40,11 +43,17 @@ public final class TrainedModel implements PredictingModel {
    * @param provenance its number of networks is replaced
    */
   public TrainedModel(List<Network> networks, ModelProvenance provenance) {
-    this(networks, provenance, Map.of(), null);
+    this(
+        networks,
+        Collections.nCopies(networks.size(), AddedTrees.NONE),
+        provenance,
+        Map.of(),
+        null);
   }
 
   private TrainedModel(
       List<Network> networks,
+      List<AddedTrees> trees,
       ModelProvenance provenance,
       Map<Attachment, byte[]> attachments,
       @Nullable Familiarity familiarity) {
@@ -52,6 +61,7 @@ public final class TrainedModel implements PredictingModel {
       throw new IllegalArgumentException("a model has networks of one layout");
     }
     this.networks = List.copyOf(networks);
+    this.trees = List.copyOf(trees);
     this.provenance = provenance.withNetworks(networks.size());
     this.attachments = attachments;
     this.familiarity = familiarity;
@@ -110,14 +120,35 @@ public final class TrainedModel implements PredictingModel {
     return networks;
   }
 
+  /** One for each network. */
+  public List<AddedTrees> trees() {
+    return trees;
+  }
+
+  /** The same networks, not copies, each with its trees. */
+  public TrainedModel withTrees(List<AddedTrees> added) {
+    return new TrainedModel(networks, added, provenance, attachments, familiarity);
+  }
+
+  /** The mean answers of some of the networks, each together with its trees; not calibrated. */
+  public float[] answers(List<Network> some, Batch batch) {
+    return mean(
+        SideBySide.map(
+            some,
+            i ->
+                trees
+                    .get(networks.indexOf(some.get(i)))
+                    .mixInto(some.get(i).predict(batch), batch)));
+  }
+
   /** The same networks, not copies, with another provenance. */
   public TrainedModel with(ModelProvenance changed) {
-    return new TrainedModel(networks, changed, attachments, familiarity);
+    return new TrainedModel(networks, trees, changed, attachments, familiarity);
   }
 
   /** The same networks, not copies, with a test for unfamiliar items. */
   public TrainedModel with(Familiarity test) {
-    return new TrainedModel(networks, provenance, attachments, test);
+    return new TrainedModel(networks, trees, provenance, attachments, test);
   }
 
   @Override
@@ -133,7 +164,7 @@ public final class TrainedModel implements PredictingModel {
     Map<Attachment, byte[]> more = new EnumMap<>(Attachment.class);
     more.putAll(attachments);
     more.put(attachment, json);
-    return new TrainedModel(networks, provenance, more, familiarity);
+    return new TrainedModel(networks, trees, provenance, more, familiarity);
   }
 
   /** In the order of the enum. */
@@ -183,7 +214,7 @@ public final class TrainedModel implements PredictingModel {
         some -> {
           Batch batch = network().newBatch(some.size());
           some.forEach(batch::add);
-          return meanAnswers(networks, batch);
+          return answers(networks, batch);
         });
   }
 

@@ -13,8 +13,11 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.Temperature;
+import io.trainyard.engine.trees.OnnxTrees;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +56,11 @@ final class OnnxConverter {
     ModelProvenance provenance = model.provenance();
     MultiLayerConfiguration layers =
         NetworkConfiguration.of(provenance.layout(), provenance.hyperparameters());
-    List<String> answers =
-        model.networks().stream().map(one -> NetworkLayers.add(graph, layers, one, items)).toList();
+    List<String> answers = new ArrayList<>();
+    for (ByteBuffer network : model.networks()) {
+      String own = NetworkLayers.add(graph, layers, network, items);
+      answers.add(OnnxTrees.mix(graph, model.trees().get(answers.size()), items, own));
+    }
     return answers.size() == 1 ? answers.get(0) : graph.add("Mean", answers);
   }
 

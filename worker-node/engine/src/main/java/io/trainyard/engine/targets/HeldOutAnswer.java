@@ -1,6 +1,9 @@
 package io.trainyard.engine.targets;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.vectors.Vectors;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The answer for an item from a network that did not learn it.
@@ -8,13 +11,34 @@ import io.trainyard.data.item.Split;
  * @param index the position of the item in its split
  * @param label its class or its number
  * @param answer the {@link Target#outputs} numbers
- * @param fold which of the model's networks has answered, from 0; 0 for a test item, which their
- *     mean has answered
+ * @param fold which of the model's networks has answered, from 0; 0 for a test item that stays
+ *     apart, which their mean has answered
+ * @param members those of the network and of each kind of trees, whose weighted mean the answer is;
+ *     empty without trees
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are many, and are never compared.
-public record HeldOutAnswer(Split split, long index, double label, float[] answer, int fold) {
+public record HeldOutAnswer(
+    Split split, long index, double label, float[] answer, int fold, List<float[]> members) {
+  public HeldOutAnswer(Split split, long index, double label, float[] answer, int fold) {
+    this(split, index, label, answer, fold, List.of());
+  }
+
   /** An answer of the only network, or of the mean of all. */
   public HeldOutAnswer(Split split, long index, double label, float[] answer) {
     this(split, index, label, answer, 0);
+  }
+
+  /** Of the answers of all folds for one item. */
+  public static HeldOutAnswer mean(List<HeldOutAnswer> ofFolds) {
+    HeldOutAnswer first = ofFolds.get(0);
+    return first.withMembers(
+        Vectors.mean(ofFolds.stream().map(HeldOutAnswer::answer).toList()),
+        IntStream.range(0, first.members.size())
+            .mapToObj(i -> Vectors.mean(ofFolds.stream().map(one -> one.members.get(i)).toList()))
+            .toList());
+  }
+
+  public HeldOutAnswer withMembers(float[] mean, List<float[]> parts) {
+    return new HeldOutAnswer(split, index, label, mean, fold, parts);
   }
 }

@@ -71,6 +71,16 @@ public sealed interface Target permits Classes, Numbers {
    */
   Judge judge(List<String> names, UnaryOperator<float[]> calibrated);
 
+  /** What {@link #encode} gives for one label. */
+  default float[] perfectAnswer(double label) {
+    Batch item = new Batch(1, new int[0]);
+    item.add(new float[0]);
+    item.labels()[0] = label;
+    float[] answer = new float[outputs()];
+    encode(item, answer);
+    return answer;
+  }
+
   /** Evaluates answers that were kept with their labels. */
   default EvaluationResult evaluate(List<HeldOutAnswer> answers) {
     Evaluator evaluator = newEvaluator();

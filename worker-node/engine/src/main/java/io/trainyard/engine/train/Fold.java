@@ -35,7 +35,7 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
   record Item(int place, Split split, int index, double label, int half) {}
 
   /**
-   * Cuts the training and validation items of a job into its folds.
+   * Cuts the learned items of a job into its folds.
    *
    * @throws TrainyardException if they are not held in memory
    */
@@ -61,9 +61,9 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
   }
 
   private static PooledItems pool(TrainingJob job) {
-    if (job.training() instanceof InMemorySplitData training
-        && job.validation() instanceof InMemorySplitData validation) {
-      return new PooledItems(training, validation);
+    List<SplitData> splits = job.learnedSplits().stream().map(job::split).toList();
+    if (splits.stream().allMatch(InMemorySplitData.class::isInstance)) {
+      return new PooledItems(splits.stream().map(InMemorySplitData.class::cast).toList());
     }
     throw TrainyardException.ofField(
         ErrorCode.INVALID_HYPERPARAMETER,

@@ -79,6 +79,10 @@ final class FoldAnswers {
     }
   }
 
+  float[] kept() {
+    return kept;
+  }
+
   /** The fold with its answers; they must not be added to afterwards. */
   FoldState stateOf(TrainingSnapshot training, FoldProgress.@Nullable RecentLosses losses) {
     return new FoldState(

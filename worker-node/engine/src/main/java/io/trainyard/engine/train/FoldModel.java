@@ -4,11 +4,13 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Puts the model of a training together from its folds, and tests it. */
@@ -33,21 +35,45 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
       RunningTraining training, TrainingListener listener, SuspensionTimer stop, PhaseTimer timer)
       throws IOException {
     List<Network> networks = states.stream().map(fold -> network(fold, training)).toList();
-    List<HeldOutAnswer> answers = new ArrayList<>();
+    Function<List<Network>, SplitEvaluator> evaluators =
+        some -> new SplitEvaluator(some, listener, stop, timer);
+    List<HeldOutAnswer> ofTest = new ArrayList<>();
+    List<HeldOutAnswer> pooled = new ArrayList<>();
     Optional<EvaluationResult> test = Optional.empty();
     try {
+      for (Fold fold : folds) {
+        pooled.addAll(heldOut(fold, evaluators.apply(List.of(networks.get(fold.number())))));
+      }
+      pooled.sort(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index));
       test =
-          new SplitEvaluator(networks, listener, stop, timer)
-              .evaluate(
-                  job.test(),
-                  TrainingPhase.TEST,
-                  Fold.sampleOf(job).collectInto(answers, Split.TEST));
+          job.learnsTest()
+              ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())
+              : evaluators
+                  .apply(networks)
+                  .evaluate(
+                      job.test(),
+                      TrainingPhase.TEST,
+                      Fold.sampleOf(job).collectInto(ofTest, Split.TEST));
     } finally {
       if (test.isEmpty()) {
         networks.forEach(Network::release);
       }
     }
-    return test.map(result -> finished(networks, training, result, answers, timer));
+    return test.map(result -> finished(networks, training, result, ofTest, pooled, timer));
+  }
+
+  /** A continued training can be steered to end before its first epoch has given answers. */
+  private List<HeldOutAnswer> heldOut(Fold fold, SplitEvaluator ofFold) throws IOException {
+    Target target = job.layout().target();
+    float[] kept = states.get(fold.number()).answers().toArray();
+    if (kept.length == 0) {
+      FoldAnswers late = new FoldAnswers(fold, target, false, null);
+      ofFold
+          .evaluate(fold.validation(), TrainingPhase.TEST, late::add)
+          .ifPresent(complete -> late.epochDone(1));
+      kept = late.kept();
+    }
+    return fold.heldOut(kept, target.outputs(), item -> true);
   }
 
   private Network network(FoldState fold, RunningTraining training) {
@@ -61,8 +87,8 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
       RunningTraining training,
       EvaluationResult test,
       List<HeldOutAnswer> ofTest,
+      List<HeldOutAnswer> pooled,
       PhaseTimer timer) {
-    List<HeldOutAnswer> pooled = pooledAnswers();
     EvaluationResult heldOut = job.layout().target().evaluate(pooled);
     TrainingProgress end = training.progress();
     return new TrainingOutcome.Finished(
@@ -77,20 +103,7 @@ record FoldModel(TrainingJob job, List<Fold> folds, List<FoldState> states) {
         training.hyperparameters(),
         end.workers(),
         timer.times(),
-        Stream.concat(ofTest.stream(), pooled.stream()).toList());
-  }
-
-  private List<HeldOutAnswer> pooledAnswers() {
-    int outputs = job.layout().target().outputs();
-    // A continued training can be steered to end before its first epoch.
-    return folds.stream()
-        .filter(fold -> states.get(fold.number()).answers().length() > 0)
-        .flatMap(
-            fold ->
-                fold
-                    .heldOut(states.get(fold.number()).answers().toArray(), outputs, item -> true)
-                    .stream())
-        .sorted(Comparator.comparing(HeldOutAnswer::split).thenComparing(HeldOutAnswer::index))
-        .toList();
+        Stream.concat(ofTest.stream(), pooled.stream()).toList(),
+        List.of());
   }
 }

@@ -9,6 +9,8 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
 import java.util.List;
 import java.util.Optional;
 
@@ -112,6 +114,34 @@ public record TrainingJob(
     String keep = hyperparameters.get(HyperparameterCatalog.KEEP, layout.model());
     long patience = hyperparameters.get(HyperparameterCatalog.PATIENCE, layout.model());
     return keep.equals("best") || (keep.equals("auto") && patience > 0);
+  }
+
+  /**
+   * Whether the folds cover the test items, too. The test's score then comes from their held-out
+   * answers, so all of these must be kept.
+   */
+  public boolean learnsTest() {
+    return hyperparameters.folds() > 1 && groups.testDrawn() && Fold.sampleOf(this).share() == 1;
+  }
+
+  /** The test if the folds have learned it: each item has the answer of the one that did not. */
+  EvaluationResult testOfFolds(List<HeldOutAnswer> pooled) {
+    return layout
+        .target()
+        .evaluate(pooled.stream().filter(one -> one.split() == Split.TEST).toList());
+  }
+
+  /** The splits that the model learns. */
+  public List<Split> learnedSplits() {
+    if (hyperparameters.folds() == 1) {
+      return List.of(Split.TRAINING);
+    }
+    return learnsTest() ? List.of(Split.values()) : List.of(Split.TRAINING, Split.VALIDATION);
+  }
+
+  /** Whether no network has seen the items of a split, so that the whole model answers them. */
+  public boolean isApart(Split split) {
+    return split == Split.TEST && !learnsTest();
   }
 
   TrainingProgress startProgress() {

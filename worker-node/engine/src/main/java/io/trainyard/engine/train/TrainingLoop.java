@@ -202,7 +202,8 @@ final class TrainingLoop implements RunningTraining {
         hyperparameters(),
         workers.changes(),
         timer.times(),
-        heldOut);
+        heldOut,
+        List.of());
   }
 
   /** Returns an outcome only if the training ended within the epoch. */

@@ -7,6 +7,8 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.trees.AddedTrees;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ public sealed interface TrainingOutcome {
    *     caller does
    * @param heldOut answers for the validation and test items, and with folds for the training
    *     items, too; evenly drawn if there are more than 20,000, or more than two million numbers
+   * @param trees one for each network; may be given as empty if there are none
    */
   record Finished(
       List<Network> networks,
@@ -51,12 +54,37 @@ public sealed interface TrainingOutcome {
       Hyperparameters hyperparameters,
       List<WorkerCountChange> workers,
       PhaseTimes phaseTimes,
-      List<HeldOutAnswer> heldOut)
+      List<HeldOutAnswer> heldOut,
+      List<AddedTrees> trees)
       implements TrainingOutcome {
     public Finished {
       networks = List.copyOf(networks);
       workers = List.copyOf(workers);
       heldOut = List.copyOf(heldOut);
+      trees = trees.isEmpty() ? Collections.nCopies(networks.size(), AddedTrees.NONE) : trees;
+    }
+
+    /** The same networks with trees, and the results of both together. */
+    Finished withTrees(
+        List<AddedTrees> added,
+        Optional<EvaluationResult> validated,
+        EvaluationResult tested,
+        List<HeldOutAnswer> answers) {
+      return new Finished(
+          networks,
+          epochs,
+          iteration,
+          trainLoss,
+          validated,
+          best.flatMap(
+              was -> validated.map(now -> BestEpoch.better(Optional.empty(), was.epoch(), now))),
+          tested,
+          imagesPerSecond,
+          hyperparameters,
+          workers,
+          phaseTimes,
+          answers,
+          added);
     }
 
     /** The only network, or that of the first fold. */

@@ -14,8 +14,10 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.LocalTrees;
 import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
@@ -33,7 +35,8 @@ import java.util.stream.IntStream;
  *
  * @param share the time of the assessment as a share of that of the training
  */
-record AssessedTraining(FinishedTraining training, Assessment assessment, double share)
+record AssessedTraining(
+    FinishedTraining training, Assessment assessment, double share, EvaluationResult test)
     implements AutoCloseable {
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
@@ -46,17 +49,23 @@ record AssessedTraining(FinishedTraining training, Assessment assessment, double
           }
         };
     long start = cpuTime();
-    TrainingOutcome.Finished finished =
+    TrainingOutcome.Finished networks =
         (TrainingOutcome.Finished)
             new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+    TrainingOutcome.Finished finished =
+        job.hyperparameters().trees() ? LocalTrees.addTo(networks, job) : networks;
     long trained = cpuTime() - start;
     TrainedModel model =
         Safeguards.addTo(
-            new TrainedModel(finished.networks(), provenance), job, finished.heldOut(), () -> {});
+            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
+            job,
+            finished.heldOut(),
+            () -> {});
     FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
     long before = cpuTime();
     Assessment assessment = Assessor.assess(training, curve).orElseThrow();
-    return new AssessedTraining(training, assessment, (double) (cpuTime() - before) / trained);
+    return new AssessedTraining(
+        training, assessment, (double) (cpuTime() - before) / trained, finished.test());
   }
 
   /** Stores items in chunks of at most 5 MB. */

@@ -139,7 +139,7 @@ class FoldAssessmentTest {
               .average()
               .orElseThrow();
 
-      assertThat(AveragingGain.of(run.training(), answers))
+      assertThat(AveragingGain.of(run.training(), answers, List.of()))
           .isGreaterThan(0.03)
           .isCloseTo(1 - run.score(fresh) / single, within(1e-4));
     }

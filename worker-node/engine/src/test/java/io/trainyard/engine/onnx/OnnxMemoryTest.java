@@ -10,6 +10,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.trees.AddedTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -29,7 +30,12 @@ class OnnxMemoryTest {
             new Hyperparameters(1, 16, 0.001, 7L));
     int bytes = Math.toIntExact(provenance.layout().parameters() * Float.BYTES);
     ModelParameters model =
-        new ModelParameters(provenance, List.of(ByteBuffer.allocateDirect(bytes)), null, null);
+        new ModelParameters(
+            provenance,
+            List.of(ByteBuffer.allocateDirect(bytes)),
+            List.of(AddedTrees.NONE),
+            null,
+            null);
     // The first export also loads classes.
     allocatedByExport(model);
 

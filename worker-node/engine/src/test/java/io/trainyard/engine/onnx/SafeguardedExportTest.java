@@ -108,6 +108,7 @@ class SafeguardedExportTest {
         new ModelParameters(
             table.model().provenance(),
             table.parameters().networks(),
+            table.model().trees(),
             narrow,
             unlikely == 1 ? 1e-6 : 1 - 1e-6);
     try (OutputStream out = Files.newOutputStream(folder.resolve("onnx.zip"))) {

@@ -63,6 +63,7 @@ final class TrainedSamples {
     return new ModelParameters(
         model.provenance(),
         model.networks().stream().map(TrainedSamples::bytes).toList(),
+        model.trees(),
         model.familiarity(),
         null);
   }

@@ -40,6 +40,7 @@ public final class DatasetCompatibility {
           batch);
     }
     new FoldChoice(data).check(spec);
+    new TreeChoice(data).check(spec);
     checkValidation(spec, dataset);
     checkAugmentation(spec, data);
     if (dataset.numberLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
@@ -47,7 +48,13 @@ record FoldChoice(TrainingData data) {
     long folds =
         Math.min(USUAL_FOLDS, Math.min(data.manifest().maxFolds(), FoldLearner.mostFolds(layout)));
     boolean held = data.view().items() * layout.itemShape().size() <= MOST_NUMBERS;
-    return folds < 2 || !held ? chosen : with(chosen, folds);
+    return folds < 2 || !held
+        ? chosen
+        : with(
+            chosen,
+            HyperparameterCatalog.FOLDS,
+            folds,
+            CodedReason.of(ReasonCode.TRAINS_FOLDS, folds));
   }
 
   /** The same for the defaults of a model type that the user has named. */
@@ -57,12 +64,14 @@ record FoldChoice(TrainingData data) {
         .hyperparameters();
   }
 
-  private static Recommendation with(Recommendation chosen, long folds) {
+  /** The same choice with one more setting, and the reason for it. */
+  static <T> Recommendation with(
+      Recommendation chosen, HyperparameterDefinition<T> setting, T value, CodedReason why) {
     Hyperparameters was = chosen.hyperparameters();
     Map<String, Object> additional = new HashMap<>(was.additional());
-    additional.put(HyperparameterCatalog.FOLDS.key(), folds);
+    additional.put(setting.key(), value);
     List<CodedReason> reasons = new ArrayList<>(chosen.choice().codedReasons());
-    reasons.add(CodedReason.of(ReasonCode.TRAINS_FOLDS, folds));
+    reasons.add(why);
     return new Recommendation(
         chosen.model(),
         new Hyperparameters(

@@ -28,6 +28,8 @@ public record GivenSettings(Map<String, Object> values) {
     Map<String, Object> all = new HashMap<>(request.common().additional());
     // With folds, a search would try a fifth of the settings in the same time.
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
+    // Trees would be the same in each trial.
+    all.putIfAbsent(HyperparameterCatalog.TREES.key(), false);
     request
         .space()
         .forEach(

@@ -40,12 +40,15 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
     Object[] values = advice.values().toArray();
     return switch (advice.approach()) {
       case TABULAR_RECIPE ->
-          recommend(
-              ModelType.MLP,
-              given.hasRecipe()
-                  ? data.defaults(ModelType.MLP, given)
-                  : TabularRecipe.defaultsFor(data.view()),
-              CodedReason.of(why, values));
+          new TreeChoice(data)
+              .addTo(
+                  recommend(
+                      ModelType.MLP,
+                      given.hasRecipe()
+                          ? data.defaults(ModelType.MLP, given)
+                          : TabularRecipe.defaultsFor(data.view()),
+                      CodedReason.of(why, values)),
+                  given);
       case FIXED_EMBEDDING ->
           given.wantsNoEncoder()
               ? forSetting(ModelType.LSTM, HyperparameterCatalog.ENCODER.key(), given)

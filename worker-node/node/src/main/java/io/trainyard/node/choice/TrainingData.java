@@ -75,8 +75,10 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
   /** Records what older workers cannot train. Other runs stay as released versions store them. */
   public RunSpec noteIn(RunSpec spec) {
     Preparation preparation = manifest.preparation();
-    boolean derived = preparation != null && preparation.derivesInputs();
+    boolean derived =
+        (preparation != null && preparation.derivesInputs())
+            || (manifest.testDrawn() != null && spec.hyperparameters().folds() > 1);
     return spec.withPredict(view.numberLabel() == null ? null : LabelKind.NUMBER)
-        .withDerivedInputs(derived ? true : null);
+        .withNewerDataset(derived ? true : null);
   }
 }

@@ -146,6 +146,7 @@ final class DatasetPacker {
         input.preparation(),
         groups,
         origins,
-        input.training().labelCodec() instanceof LabelCodec.Floats floats ? floats.values() : null);
+        input.training().labelCodec() instanceof LabelCodec.Floats floats ? floats.values() : null,
+        input.arrangement().splits().testDrawn() ? true : null);
   }
 }

@@ -61,6 +61,11 @@ final class ItemNotes {
 
   /** Throws CorruptChunkException if the blobs do not fit the manifest. */
   static ItemGroups groups(DatasetManifest manifest, Function<String, byte[]> blobs) {
+    ItemGroups groups = storedGroups(manifest, blobs);
+    return Boolean.TRUE.equals(manifest.testDrawn()) ? groups.withDrawnTest() : groups;
+  }
+
+  private static ItemGroups storedGroups(DatasetManifest manifest, Function<String, byte[]> blobs) {
     StoredGroups stored = manifest.groups();
     long training = manifest.training().items();
     long validation = manifest.validation().items();

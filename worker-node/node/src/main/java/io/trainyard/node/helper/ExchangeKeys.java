@@ -48,6 +48,11 @@ public record ExchangeKeys(String runId, int attempt) {
     return prefix() + "fold-jobs";
   }
 
+  /** The names of the open jobs of trees. */
+  String treeJobs() {
+    return prefix() + "tree-jobs";
+  }
+
   /** The name of a fold's job among those of all runs. */
   String foldJob(String name) {
     return prefix() + "fold:" + name;

@@ -82,20 +82,23 @@ public final class FoldHelp implements SharedJobs {
       BooleanSupplier stopped,
       Runnable step,
       LongSupplier nanoTime) {
-    AtomicLong lastStep = new AtomicLong(nanoTime.getAsLong());
     try {
-      return learner.learn(
-          jobs,
-          () -> {
-            if (nanoTime.getAsLong() - lastStep.get() >= STEP_NANOS) {
-              step.run();
-              lastStep.set(nanoTime.getAsLong());
-            }
-            return stopped.getAsBoolean();
-          });
+      return learner.learn(jobs, stepping(stopped, step, nanoTime));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Answers whether to stop, and calls the step a few times a second when it is asked. */
+  static BooleanSupplier stepping(BooleanSupplier stopped, Runnable step, LongSupplier nanoTime) {
+    AtomicLong lastStep = new AtomicLong(nanoTime.getAsLong());
+    return () -> {
+      if (nanoTime.getAsLong() - lastStep.get() >= STEP_NANOS) {
+        step.run();
+        lastStep.set(nanoTime.getAsLong());
+      }
+      return stopped.getAsBoolean();
+    };
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.engine.train.TreeLearner;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,20 @@ public final class JobBoard {
   /** The board on which the same attempt posts the jobs of its folds. */
   public JobBoard ofFolds() {
     return new JobBoard(exchange, keys, keys.foldJobs(), worker, claimTime);
+  }
+
+  /** The board on which the same attempt posts the jobs of its trees. */
+  public JobBoard ofTrees() {
+    return new JobBoard(exchange, keys, keys.treeJobs(), worker, claimTime);
+  }
+
+  /** The name under which a job is posted, claimed and stored. */
+  String nameOf(TreeLearner.Job job) {
+    return keys.foldJob(job.name());
+  }
+
+  WorkerExchange exchange() {
+    return exchange;
   }
 
   /** Where the starts and results of the folds' jobs are. */

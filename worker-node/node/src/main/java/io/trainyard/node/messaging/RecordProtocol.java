@@ -11,7 +11,7 @@ import io.trainyard.contract.telemetry.Task;
  * Determines the lowest protocol version whose nodes understand a record. Nodes of version 1 ignore
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
  * Workers before version 3 would misread labels that are stored as floats, and store models without
- * the derived inputs of their columns.
+ * the derived inputs of their columns. They know neither trees nor folds that learn the test items.
  */
 final class RecordProtocol {
   private static final int WITH_SEARCHES = 2;
@@ -21,7 +21,9 @@ final class RecordProtocol {
 
   static int of(Object value) {
     if (value instanceof Task task
-        && (task.spec().predict() == LabelKind.NUMBER || task.spec().derivedInputs() != null)) {
+        && (task.spec().predict() == LabelKind.NUMBER
+            || task.spec().newerDataset() != null
+            || task.spec().hyperparameters().trees())) {
       return WITH_NEWER_DATASETS;
     }
     boolean newer =

@@ -1,6 +1,7 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
@@ -57,6 +58,10 @@ record VerdictSection(ReportContent content) {
   @Nullable Score score() {
     Estimate estimate = content.assessment().estimate();
     return estimate == null ? null : new Score(estimate);
+  }
+
+  @Nullable String members() {
+    return MemberSentence.PLAIN.of(content.assessment()).orElse(null);
   }
 
   String noScore() {

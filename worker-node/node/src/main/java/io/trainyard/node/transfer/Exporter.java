@@ -127,14 +127,19 @@ public final class Exporter {
 
   /** The oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
-    return runs.stream().allMatch(run -> run.spec().derivedInputs() == null)
+    return runs.stream()
+                .allMatch(
+                    run ->
+                        run.spec().newerDataset() == null && !run.spec().hyperparameters().trees())
             && datasets.stream().map(source::manifest).allMatch(Exporter::fitsOlderFormat)
         ? OLDER_FORMAT
         : ExportIndex.FORMAT;
   }
 
   private static boolean fitsOlderFormat(DatasetManifest manifest) {
-    return manifest.labelFloats() == null && DataKinds.of(manifest).fitsExportFormat2();
+    return manifest.labelFloats() == null
+        && manifest.testDrawn() == null
+        && DataKinds.of(manifest).fitsExportFormat2();
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

@@ -22,13 +22,16 @@ final class EngineTrainingListener implements TrainingListener {
   private final TrainingSessionListener listener;
   private final CheckpointSaver checkpointSaver;
   private final ValidationCurve curve;
+  private final Runnable beforeTest;
 
   EngineTrainingListener(
       RunReporter reporter,
       TrainingControl control,
       TrainingSessionListener listener,
       CheckpointSaver checkpointSaver,
-      ValidationCurve curve) {
+      ValidationCurve curve,
+      Runnable beforeTest) {
+    this.beforeTest = beforeTest;
     this.curve = curve;
     this.reporter = reporter;
     this.control = control;
@@ -71,6 +74,9 @@ final class EngineTrainingListener implements TrainingListener {
           case TEST -> RunProgress.Phase.TESTING;
           case SAVE -> RunProgress.Phase.SAVING;
         });
+    if (phase == TrainingPhase.TEST) {
+      beforeTest.run();
+    }
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.dataset.LoadedDataset;
+import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
@@ -213,17 +214,20 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             startingState.iteration(),
             resources,
             listener::checkpointSaved);
+    JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
+    AttemptTrees trees = new AttemptTrees(job, board, reporter, control);
     TrainingOutcome outcome =
         new AttemptTrainer(attemptSpec, resources, reporter, control)
             .train(
                 job,
-                new EngineTrainingListener(reporter, control, listener, checkpointSaver, curve));
+                new EngineTrainingListener(
+                    reporter, control, listener, checkpointSaver, curve, trees::grow));
     try {
       if (outcome instanceof TrainingOutcome.Stopped stopped) {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(submitted, job, finished, loadSeconds)
+          ? finish(submitted, job, trees.addTo(finished), loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.

@@ -52,7 +52,7 @@ record ModelAssessor(ValidationCurve curve) {
     return model.with(Attachment.ASSESSMENT, Json.bytes(assessment.withFindings(List.of())));
   }
 
-  private static void step(TrainingControl control) {
+  static void step(TrainingControl control) {
     control.countStep();
     if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {
       throw new TrainingStoppedException();

@@ -59,7 +59,10 @@ final class ModelSaver {
             .withMargin(finished.margin());
     TrainedModel trained =
         ModelAssessor.safeguard(
-            new TrainedModel(finished.networks(), provenance), job, finished.heldOut(), control);
+            new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
+            job,
+            finished.heldOut(),
+            control);
     Optional<Assessment> assessment = assessor.assess(trained, job, finished.heldOut(), control);
     TrainedModel assessed =
         assessment.map(found -> ModelAssessor.attach(trained, found)).orElse(trained);

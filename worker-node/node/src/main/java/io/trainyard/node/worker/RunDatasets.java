@@ -10,6 +10,7 @@ import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TreeLearner;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.LoadProgressListener;
 import io.trainyard.node.dataset.LoadedDataset;
@@ -23,6 +24,10 @@ import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobHelp;
 import io.trainyard.node.helper.JobHelper;
 import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.helper.SharedJobs;
+import io.trainyard.node.helper.TreeJobs;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -55,20 +60,25 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
   }
 
   JobHelp jobHelp(RunToHelp run) {
-    JobHelp encoding = encodingHelp(run);
-    if (run.spec().hyperparameters().folds() == 1) {
-      return encoding;
+    JobBoard board = board(run.runId(), run.attempt());
+    List<JobHelp> kinds = new ArrayList<>(List.of(encodingHelp(run)));
+    if (run.spec().hyperparameters().folds() > 1) {
+      Function<Runnable, FoldLearner> loader =
+          step -> new FoldLearner(job(run, step), resources.workerId(), System::nanoTime);
+      kinds.add(help(run, board.ofFolds(), own -> new FoldHelp(own, loader, System::nanoTime)));
     }
-    JobBoard board = board(run.runId(), run.attempt()).ofFolds();
-    JobHelp folds =
-        new JobHelper(
-            board,
-            run.spec().workers(),
-            () -> new FoldHelp(board, step -> foldLearner(run, step), System::nanoTime));
-    return stopped -> encoding.workOffJobs(stopped) || folds.workOffJobs(stopped);
+    if (run.spec().hyperparameters().trees()) {
+      Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
+      kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
+    }
+    return stopped -> kinds.stream().anyMatch(kind -> kind.workOffJobs(stopped));
   }
 
-  private FoldLearner foldLearner(RunToHelp run, Runnable step) {
+  private static JobHelp help(RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
+    return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board));
+  }
+
+  private TrainingJob job(RunToHelp run, Runnable step) {
     run.spec().hyperparameters().requireKnown();
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     LoadedDataset items =
@@ -78,15 +88,13 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
                 manifest,
                 chunks(manifest, embedding(run, manifest)),
                 (chunks, total) -> step.run());
-    TrainingJob job =
-        TrainingJob.of(
-                layout(run, manifest),
-                run.spec().hyperparameters(),
-                items.training(),
-                items.validation(),
-                items.test())
-            .withGroups(resources.data().groups(manifest, ChunkReadRetryPolicy.NO_RETRY));
-    return new FoldLearner(job, resources.workerId(), System::nanoTime);
+    return TrainingJob.of(
+            layout(run, manifest),
+            run.spec().hyperparameters(),
+            items.training(),
+            items.validation(),
+            items.test())
+        .withGroups(resources.data().groups(manifest, ChunkReadRetryPolicy.NO_RETRY));
   }
 
   private JobHelp encodingHelp(RunToHelp run) {

@@ -57,7 +57,8 @@ class ImportableDatasetTest {
             new PicturePreparation(PicturePreparation.Fit.STRETCH, null, number),
             null,
             null,
-            labelFloats);
+            labelFloats,
+            null);
     return check(manifest, 998 + labelFloats * Double.BYTES);
   }
 

@@ -46,7 +46,7 @@ class RecordProtocolTest {
 
   @Test
   void olderWorkersDoNotTrainOnDerivedInputs() {
-    RunSpec derived = USUAL.withDerivedInputs(true).withName("a").withPredict(null);
+    RunSpec derived = USUAL.withNewerDataset(true).withName("a").withPredict(null);
 
     assertThat(RecordProtocol.of(new Task("a", 1, derived, "d", 7))).isEqualTo(3);
   }

@@ -91,7 +91,8 @@ class ExportFormatTest {
             preparation,
             null,
             null,
-            labelFloats));
+            labelFloats,
+            null));
   }
 
   private int formatOf(String... datasets) throws IOException {

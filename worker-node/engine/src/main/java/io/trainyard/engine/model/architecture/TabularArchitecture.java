@@ -31,7 +31,11 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   /** A dense layer with so many inputs learns at the run's rate. */
   private static final double USUAL_INPUTS = 256;
 
-  private static final double SCALE_RATE = 96;
+  /**
+   * Faster scales drop all columns but the few that happen to separate the rows of a small table.
+   */
+  private static final double SCALE_RATE = 8;
+
   private static final double BIAS_RATE = 1.6;
 
   @Override

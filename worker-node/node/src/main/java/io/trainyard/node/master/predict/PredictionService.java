@@ -111,10 +111,11 @@ public final class PredictionService implements Predictor {
     preparer.checkKind(item.getClass());
     float[] numbers =
         networks.networkInputs(open, List.of(preparer.prepare(item).content())).get(0);
-    List<Split> learned =
-        trained.networkCount() > 1
-            ? List.of(Split.TRAINING, Split.VALIDATION)
-            : List.of(Split.TRAINING);
+    List<Split> pooled =
+        Boolean.TRUE.equals(manifest.testDrawn())
+            ? List.of(Split.values())
+            : List.of(Split.TRAINING, Split.VALIDATION);
+    List<Split> learned = trained.networkCount() > 1 ? pooled : List.of(Split.TRAINING);
     return new SimilarPictures(
         trained.datasetId(),
         new SimilarPictureFinder(manifest, embedding, testData).find(numbers, learned));

@@ -108,7 +108,8 @@ routes:
     summary: Show test items by class and prediction
     description: >-
       Returns up to 30 test items of one class to which the model gives the same or another class:
-      those behind a cell of the confusion matrix.
+      those behind a cell of the confusion matrix. If folds have learned the test items, the model
+      knows them and makes fewer mistakes than the matrix counts; the assessment has those.
       {{> model-reference}}
     query:
       - name: actual

@@ -1,0 +1,50 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.score.MemberScore;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.TreeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** Scores the network and each kind of trees on the items of the verdict. */
+record MemberScores(FinishedTraining training, List<HeldOutAnswer> answers) {
+  /** Empty for a model without trees. */
+  static List<MemberScore> of(FinishedTraining training, Evidence evidence) {
+    Set<Position> judged =
+        evidence.answers().stream().map(JudgedAnswer::position).collect(Collectors.toSet());
+    List<HeldOutAnswer> answers =
+        training.heldOut().stream()
+            .filter(held -> !held.members().isEmpty())
+            .filter(held -> judged.contains(new Position(held.split(), held.index())))
+            .toList();
+    return answers.isEmpty() ? List.of() : new MemberScores(training, answers).all();
+  }
+
+  private List<MemberScore> all() {
+    List<MemberScore> scores =
+        new ArrayList<>(List.of(score(MemberScore.NETWORK, 0, AddedTrees::networkWeight)));
+    for (TreeKind kind : TreeKind.values()) {
+      ToDoubleFunction<AddedTrees> weight =
+          added -> Objects.requireNonNull(added.byKind().get(kind)).weight();
+      scores.add(score(kind.key(), scores.size(), weight));
+    }
+    return scores;
+  }
+
+  private MemberScore score(String name, int member, ToDoubleFunction<AddedTrees> weight) {
+    List<HeldOutAnswer> alone =
+        answers.stream().map(all -> all.withMembers(all.members().get(member), List.of())).toList();
+    double mean = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
+    return new MemberScore(
+        name,
+        training.job().layout().target().evaluate(alone).score().value(),
+        Math.round(100 * mean) / 100.0);
+  }
+}

@@ -1,0 +1,92 @@
+package io.trainyard.engine.model;
+
+import io.trainyard.engine.archive.StoredZipWriter;
+import io.trainyard.engine.trees.AddedTrees;
+import io.trainyard.engine.trees.TreeKind;
+import io.trainyard.engine.trees.Trees;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The entries of a model file that have {@link Trees}: one for each kind and network. */
+final class TreeEntries {
+  /** Several times as much as any run grows. */
+  private static final int MOST_BYTES = 32 << 20;
+
+  private TreeEntries() {}
+
+  static String name(TreeKind kind, int network) {
+    return "trees-" + kind.key() + "-" + (network + 1) + ".bin";
+  }
+
+  static Stream<String> names(IntStream networks) {
+    return networks.boxed().flatMap(i -> Stream.of(TreeKind.values()).map(kind -> name(kind, i)));
+  }
+
+  /** Trees without weight are left out. */
+  static Map<String, Trees> of(List<AddedTrees> added) {
+    Map<String, Trees> entries = new LinkedHashMap<>();
+    for (int i = 0; i < added.size(); i++) {
+      int network = i;
+      added.get(i).byKind().forEach((kind, trees) -> entries.put(name(kind, network), trees));
+    }
+    entries.values().removeIf(trees -> trees.weight() == 0);
+    return entries;
+  }
+
+  static void write(List<AddedTrees> added, StoredZipWriter zip) throws IOException {
+    for (Map.Entry<String, Trees> entry : of(added).entrySet()) {
+      byte[] bytes = entry.getValue().bytes();
+      zip.add(entry.getKey(), out -> out.write(bytes));
+    }
+  }
+
+  /** Reads those of an untrusted file; one for each network. */
+  static List<AddedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
+    List<AddedTrees> all = new ArrayList<>();
+    int room = MOST_BYTES;
+    for (int network = 0; network < provenance.networkCount(); network++) {
+      Map<TreeKind, Trees> own = new EnumMap<>(TreeKind.class);
+      for (TreeKind kind : TreeKind.values()) {
+        ZipEntry entry = zip.getEntry(name(kind, network));
+        if (entry != null) {
+          byte[] bytes = bytes(zip, entry, room);
+          room -= bytes.length;
+          own.put(kind, trees(entry, bytes, provenance));
+        }
+      }
+      all.add(new AddedTrees(own));
+    }
+    return all;
+  }
+
+  private static byte[] bytes(ZipFile zip, ZipEntry entry, int room) throws IOException {
+    try (InputStream in = zip.getInputStream(entry)) {
+      byte[] bytes = in.readNBytes(room + 1);
+      if (bytes.length > room) {
+        throw new InvalidModelException("has more than " + MOST_BYTES + " bytes of trees");
+      }
+      return bytes;
+    }
+  }
+
+  private static Trees trees(ZipEntry entry, byte[] bytes, ModelProvenance provenance) {
+    NetworkLayout layout = provenance.layout();
+    if (!provenance.hyperparameters().trees() || layout.itemShape().rank() != 1) {
+      throw new InvalidModelException("has trees that its provenance does not allow");
+    }
+    try {
+      return Trees.read(bytes, layout.itemShape().size(), layout.target().outputs());
+    } catch (IllegalArgumentException e) {
+      throw new InvalidModelException("has " + entry.getName() + " with " + e.getMessage(), e);
+    }
+  }
+}

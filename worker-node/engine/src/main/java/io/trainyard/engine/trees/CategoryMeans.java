@@ -1,0 +1,69 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.data.item.SeedMixer;
+import java.util.Arrays;
+
+/**
+ * Target encoding: for each value of a category, how far the mean of one output is from that of all
+ * rows. A tree could otherwise split off only one value at a time.
+ */
+final class CategoryMeans {
+  /** A value counts as if it also had so many average rows. */
+  private static final float SMOOTHING = 3;
+
+  private static final int PARTS = 5;
+
+  private final int first;
+  private final int[] valueOf;
+  private final double[][] sums;
+  private final int[][] counts;
+
+  /**
+   * @param first the input of the first value
+   * @param valueOf of each row; -1 if it has none
+   * @param wanted the right output of each row
+   */
+  CategoryMeans(int first, int values, int[] valueOf, double[] wanted) {
+    this.first = first;
+    this.valueOf = valueOf;
+    this.sums = new double[values][PARTS];
+    this.counts = new int[values][PARTS];
+    double mean = Arrays.stream(wanted).average().orElseThrow();
+    for (int row = 0; row < valueOf.length; row++) {
+      if (valueOf[row] >= 0) {
+        sums[valueOf[row]][partOf(row)] += wanted[row] - mean;
+        counts[valueOf[row]][partOf(row)]++;
+      }
+    }
+  }
+
+  /** Without the row's own part of the rows, or its label would be among its inputs. */
+  float ofRow(int row) {
+    return valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row));
+  }
+
+  /** The numbers for new rows, as {@link Trees} has them. */
+  float[] numbers() {
+    float[] numbers = new float[2 + sums.length];
+    numbers[0] = first;
+    numbers[1] = sums.length;
+    for (int value = 0; value < sums.length; value++) {
+      numbers[2 + value] = mean(value, -1);
+    }
+    return numbers;
+  }
+
+  private float mean(int value, int withoutPart) {
+    double sum = 0;
+    int count = 0;
+    for (int part = 0; part < PARTS; part++) {
+      sum += part == withoutPart ? 0 : sums[value][part];
+      count += part == withoutPart ? 0 : counts[value][part];
+    }
+    return (float) (sum / (count + SMOOTHING));
+  }
+
+  private static int partOf(int row) {
+    return (int) Long.remainderUnsigned(SeedMixer.mix(PARTS, row), PARTS);
+  }
+}

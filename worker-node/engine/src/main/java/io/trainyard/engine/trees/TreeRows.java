@@ -1,0 +1,178 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.targets.Target;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * The first items of a split as a matrix for XGBoost. Its columns are the plain inputs, and then
+ * the means of the categories. Stored splits are interleaved, so the first items are a fair sample.
+ */
+final class TreeRows {
+  /** 32 MB. */
+  static final int MOST_CELLS = 8_000_000;
+
+  private static final int MOST_ROWS = 500_000;
+  private static final int MOST_MEANS_OF_CATEGORY = 8;
+  private static final int BATCH_NUMBERS = 100_000;
+
+  /** Not a half: a new row often lies exactly there, and rounding would choose its side. */
+  private static final double PLACE_OF_THRESHOLD = 0.4937;
+
+  private final int inputs;
+  private final int outputs;
+  private final int[] plain;
+  private final int width;
+  private final int rows;
+  private final float[] cells;
+  private final float[] wanted;
+  private final List<CategoryMeans> means = new ArrayList<>();
+  private final float[][] sorted;
+  private int filled;
+
+  private TreeRows(int inputs, int outputs, InputSurvey survey, long items) {
+    this.inputs = inputs;
+    this.outputs = outputs;
+    this.plain = survey.plainInputs();
+    this.width = plain.length + survey.categories().size() * meansOfCategory();
+    this.rows = (int) Math.min(items, MOST_CELLS / (width + outputs));
+    this.cells = new float[rows * width];
+    this.wanted = new float[rows * outputs];
+    this.sorted = new float[width][0];
+  }
+
+  /** Empty if stopped. */
+  static Optional<TreeRows> of(SplitData split, int inputs, Target target, BooleanSupplier stopped)
+      throws IOException {
+    InputSurvey survey = new InputSurvey(inputs);
+    long items = Math.min(MOST_ROWS, split.items());
+    if (!read(split, inputs, items, survey::add, stopped)) {
+      return Optional.empty();
+    }
+    TreeRows matrix = new TreeRows(inputs, target.outputs(), survey, items);
+    if (!read(split, inputs, matrix.rows, matrix.filler(target), stopped)) {
+      return Optional.empty();
+    }
+    survey.categories().forEach(category -> matrix.addMeans(category, survey));
+    return Optional.of(matrix);
+  }
+
+  private static boolean read(
+      SplitData split, int inputs, long count, ObjIntConsumer<Batch> each, BooleanSupplier stopped)
+      throws IOException {
+    Batch batch =
+        new Batch(Math.max(1, BATCH_NUMBERS / inputs), IntStream.range(0, inputs).toArray());
+    try (ItemStream stream = split.inOrder()) {
+      for (long done = 0; done < count && stream.next(batch); done += batch.items()) {
+        for (int item = 0; item < Math.min(batch.items(), count - done); item++) {
+          each.accept(batch, item);
+        }
+        if (stopped.getAsBoolean()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private ObjIntConsumer<Batch> filler(Target target) {
+    return (batch, item) -> {
+      for (int column = 0; column < plain.length; column++) {
+        cells[filled * width + column] = batch.features()[item * inputs + plain[column]];
+      }
+      float[] answer = target.perfectAnswer(batch.labels()[item]);
+      System.arraycopy(answer, 0, wanted, filled++ * outputs, outputs);
+    };
+  }
+
+  /** The share of one of two classes says all. */
+  private int meansOfCategory() {
+    return outputs == 2 ? 1 : Math.min(outputs, MOST_MEANS_OF_CATEGORY);
+  }
+
+  private void addMeans(InputSurvey.Category category, InputSurvey survey) {
+    int[] values = survey.valuesOf(category, rows);
+    for (int output = 0; output < meansOfCategory(); output++) {
+      CategoryMeans mean =
+          new CategoryMeans(
+              category.first(), category.end() - category.first(), values, wanted(output));
+      for (int row = 0; row < rows; row++) {
+        cells[row * width + plain.length + means.size()] = mean.ofRow(row);
+      }
+      means.add(mean);
+    }
+  }
+
+  int rows() {
+    return rows;
+  }
+
+  int width() {
+    return width;
+  }
+
+  float[] cells() {
+    return cells;
+  }
+
+  /** The right outputs, row by row. */
+  float[] wanted() {
+    return wanted;
+  }
+
+  double[] wanted(int output) {
+    return IntStream.range(0, rows).mapToDouble(row -> wanted[row * outputs + output]).toArray();
+  }
+
+  List<CategoryMeans> means() {
+    return means;
+  }
+
+  /** The input of {@link Trees} that a column is. */
+  int inputOf(int column) {
+    return column < plain.length ? plain[column] : inputs + column - plain.length;
+  }
+
+  /**
+   * XGBoost splits exactly at the value of a row, which an export may compute a bit lower. This
+   * moves the threshold between that value and the next lower one.
+   */
+  float between(int column, float threshold) {
+    float[] values = sorted(column);
+    int found = Arrays.binarySearch(values, threshold);
+    int above = found < 0 ? -found - 1 : found;
+    if (above == 0 || above == values.length) {
+      return threshold;
+    }
+    double gap = values[above] - (double) values[above - 1];
+    return Math.max(
+        Math.nextUp(values[above - 1]), (float) (values[above - 1] + PLACE_OF_THRESHOLD * gap));
+  }
+
+  private float[] sorted(int column) {
+    if (sorted[column].length == 0) {
+      float[] all = new float[rows];
+      for (int row = 0; row < rows; row++) {
+        all[row] = cells[row * width + column] + 0f;
+      }
+      Arrays.sort(all);
+      int count = 1;
+      for (float value : all) {
+        if (value != all[count - 1]) {
+          all[count++] = value;
+        }
+      }
+      sorted[column] = Arrays.copyOf(all, count);
+    }
+    return sorted[column];
+  }
+}

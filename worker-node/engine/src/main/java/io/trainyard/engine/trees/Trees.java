@@ -1,0 +1,156 @@
+package io.trainyard.engine.trees;
+
+import io.trainyard.engine.targets.Classes;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Trees whose leaves add up to an answer. They are one array of floats, in memory, in Redis and in
+ * a model file, so that a few lines in any language can answer with them:
+ *
+ * <ol>
+ *   <li>their weight in the model, 1 if the sums go through a softmax, and the number of means;
+ *   <li>for each mean: its first input, the number of its inputs, and a factor for each. The sums
+ *       of these products are further inputs after those of the item, see {@link CategoryMeans};
+ *   <li>for each tree: its length and its nodes. A branch has an input, a threshold, and the
+ *       distance to the node for inputs from the threshold on; the node for lower ones follows it.
+ *       A leaf has -1 and a number for each output.
+ * </ol>
+ *
+ * Immutable.
+ */
+public final class Trees {
+  public static final int LEAF = -1;
+  public static final int BRANCH_LENGTH = 3;
+  static final int HEAD_LENGTH = 3;
+
+  private final float[] numbers;
+  private final int inputs;
+  private final int outputs;
+  private final int[] means;
+  private final int[] roots;
+
+  /** Takes the array, which must have passed {@link TreesCheck} if it is not trusted. */
+  Trees(float[] numbers, int inputs, int outputs) {
+    this.numbers = numbers;
+    this.inputs = inputs;
+    this.outputs = outputs;
+    this.means = new int[(int) numbers[2]];
+    int at = HEAD_LENGTH;
+    for (int i = 0; i < means.length; i++) {
+      means[i] = at;
+      at += 2 + (int) numbers[at + 1];
+    }
+    this.roots =
+        IntStream.iterate(at + 1, root -> root < numbers.length, root -> end(root) + 1).toArray();
+  }
+
+  /**
+   * Reads what {@link #bytes} has written.
+   *
+   * @throws IllegalArgumentException if these are no trees with such inputs and outputs
+   */
+  public static Trees read(byte[] bytes, int inputs, int outputs) {
+    float[] numbers = new float[bytes.length / Float.BYTES];
+    ByteBuffer.wrap(bytes).asFloatBuffer().get(numbers);
+    new TreesCheck(numbers, inputs, outputs).run();
+    return new Trees(numbers, inputs, outputs);
+  }
+
+  /** Big-endian floats. */
+  public byte[] bytes() {
+    ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Float.BYTES);
+    bytes.asFloatBuffer().put(numbers);
+    return bytes.array();
+  }
+
+  public float weight() {
+    return numbers[0];
+  }
+
+  public int count() {
+    return roots.length;
+  }
+
+  /** The first trees, with their weight in a model. */
+  public Trees first(int count, float weight) {
+    float[] kept = Arrays.copyOf(numbers, end(roots[count - 1]));
+    kept[0] = weight;
+    return new Trees(kept, inputs, outputs);
+  }
+
+  /** The answer for an item, whose numbers begin at a position of the array. */
+  public float[] answer(float[] items, int from) {
+    return answers(items, from, new int[] {count()})[0];
+  }
+
+  /** The answers of the first trees, for each of these ascending counts. */
+  public float[][] answers(float[] items, int from, int[] counts) {
+    float[] item = withMeans(items, from);
+    float[] sums = new float[outputs];
+    float[][] answers = new float[counts.length][];
+    for (int stage = 0, tree = 0; stage < counts.length; stage++) {
+      for (; tree < counts[stage]; tree++) {
+        addLeaf(roots[tree], item, sums);
+      }
+      answers[stage] = sums.clone();
+      if (hasSoftmax()) {
+        new Classes(outputs).activate(answers[stage], 0);
+      }
+    }
+    return answers;
+  }
+
+  private float[] withMeans(float[] items, int from) {
+    float[] item = new float[inputs + means.length];
+    System.arraycopy(items, from, item, 0, inputs);
+    for (int i = 0; i < means.length; i++) {
+      int first = (int) numbers[means[i]];
+      int count = (int) numbers[means[i] + 1];
+      for (int value = 0; value < count; value++) {
+        item[inputs + i] += item[first + value] * numbers[means[i] + 2 + value];
+      }
+    }
+    return item;
+  }
+
+  private void addLeaf(int root, float[] item, float[] sums) {
+    int at = root;
+    while (numbers[at] != LEAF) {
+      at += item[(int) numbers[at]] < numbers[at + 1] ? BRANCH_LENGTH : (int) numbers[at + 2];
+    }
+    for (int output = 0; output < outputs; output++) {
+      sums[output] += numbers[at + 1 + output];
+    }
+  }
+
+  private int end(int root) {
+    return root + (int) numbers[root - 1];
+  }
+
+  boolean hasSoftmax() {
+    return numbers[1] == 1;
+  }
+
+  int outputs() {
+    return outputs;
+  }
+
+  /** Where each mean begins. */
+  IntStream means() {
+    return IntStream.of(means);
+  }
+
+  /** Where each node of a tree begins. */
+  IntStream nodes(int tree) {
+    return IntStream.iterate(
+        roots[tree],
+        at -> at < end(roots[tree]),
+        at -> at + (numbers[at] == LEAF ? 1 + outputs : BRANCH_LENGTH));
+  }
+
+  float number(int at) {
+    return numbers[at];
+  }
+}

@@ -1,0 +1,22 @@
+package io.trainyard.engine.train;
+
+import io.trainyard.engine.trees.Trees;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Adds trees to a finished training as a worker without helpers does. */
+public final class LocalTrees {
+  private LocalTrees() {}
+
+  public static TrainingOutcome.Finished addTo(TrainingOutcome.Finished networks, TrainingJob job)
+      throws IOException {
+    TreeLearner learner = new TreeLearner(job);
+    List<TreeLearner.Job> jobs = learner.jobs();
+    List<Trees> trees = learner.learn(jobs, () -> false).orElseThrow();
+    var grown =
+        IntStream.range(0, jobs.size()).boxed().collect(Collectors.toMap(jobs::get, trees::get));
+    return new TreeBlend(job, networks, grown, () -> {}).finish();
+  }
+}

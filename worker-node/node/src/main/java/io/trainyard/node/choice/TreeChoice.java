@@ -1,0 +1,45 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
+
+/** Decides whether a run gets trees beside its network, and checks those that a user asks for. */
+record TreeChoice(TrainingData data) {
+  private static final int MOST_COLUMNS = 2000;
+
+  /** Each leaf has a number for each class. */
+  private static final int MOST_CLASSES = 50;
+
+  Recommendation addTo(Recommendation chosen, GivenSettings given) {
+    return given.values().containsKey(HyperparameterCatalog.TREES.key())
+            || !fit(chosen.hyperparameters())
+        ? chosen
+        : FoldChoice.with(
+            chosen, HyperparameterCatalog.TREES, true, CodedReason.of(ReasonCode.GROWS_TREES));
+  }
+
+  /** Throws INVALID_HYPERPARAMETER if the dataset cannot have the run's trees. */
+  void check(RunSpec spec) {
+    if (spec.hyperparameters().trees() && !fit(spec.hyperparameters())) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.TREES.key(),
+          CodedReason.of(ReasonCode.TREES_NEED_TABLE, MOST_COLUMNS, MOST_CLASSES));
+    }
+  }
+
+  private boolean fit(Hyperparameters settings) {
+    int columns = data.kind().columns().size();
+    return columns > 0
+        && columns <= MOST_COLUMNS
+        && data.view().classes() <= MOST_CLASSES
+        && data.embedding(ModelType.MLP, settings).isEmpty();
+  }
+}

@@ -1,0 +1,112 @@
+package io.trainyard.node.helper;
+
+import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.trees.Trees;
+import io.trainyard.engine.trees.XgBoost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Grows the trees of an attempt. A helper stores them in Redis; the owner keeps its own. */
+public final class TreeJobs implements SharedJobs {
+  private static final String WORKER = ":worker";
+
+  private final JobBoard board;
+  private final Function<Runnable, TreeLearner> loader;
+  private final LongSupplier nanoTime;
+  private final Map<String, TreeLearner.Job> jobs = new LinkedHashMap<>();
+  private final Map<TreeLearner.Job, Trees> grown = new HashMap<>();
+  private @Nullable TreeLearner learner;
+  private @Nullable JobOwner owner;
+
+  /** The loader loads the dataset, and meanwhile calls the step that it is given. */
+  public TreeJobs(JobBoard board, Function<Runnable, TreeLearner> loader, LongSupplier nanoTime) {
+    this.board = board;
+    this.loader = loader;
+    this.nanoTime = nanoTime;
+  }
+
+  /** For the owner: gets all jobs done, unless the listener throws. */
+  public Map<TreeLearner.Job, Trees> finish(JobOwner.Listener listener) {
+    prepare(listener::step);
+    owner = new JobOwner(board, this, listener, nanoTime);
+    owner.finish(jobs.keySet());
+    return grown;
+  }
+
+  /** A helper without the library leaves the jobs to the others. */
+  @Override
+  public boolean contains(String job) {
+    return jobs.containsKey(job) && XgBoost.whyUnavailable().isEmpty();
+  }
+
+  @Override
+  public Optional<String> doneBy(String job) {
+    return owner == null ? worker(job) : owner.redis().ask(() -> fetch(job)).flatMap(by -> by);
+  }
+
+  private Optional<String> worker(String job) {
+    return board.exchange().get(job + WORKER).map(name -> new String(name, StandardCharsets.UTF_8));
+  }
+
+  private Optional<String> fetch(String job) {
+    Optional<String> worker = worker(job);
+    Optional<Trees> trees =
+        worker.flatMap(by -> board.exchange().get(job)).map(Objects.requireNonNull(learner)::read);
+    trees.ifPresent(found -> grown.put(jobs.get(job), found));
+    return worker.filter(by -> trees.isPresent());
+  }
+
+  @Override
+  public void prepare(Runnable step) {
+    if (learner == null) {
+      learner = loader.apply(step);
+      learner.jobs().forEach(job -> jobs.put(board.nameOf(job), job));
+    }
+  }
+
+  @Override
+  public int atOnce() {
+    return Objects.requireNonNull(learner).jobsAtOnce();
+  }
+
+  @Override
+  public void run(List<String> names, Runnable step) {
+    try {
+      List<Trees> results =
+          Objects.requireNonNull(learner)
+              .learn(
+                  names.stream().map(jobs::get).toList(),
+                  FoldHelp.stepping(() -> false, step, nanoTime))
+              .orElseThrow(HelpStoppedException::new);
+      for (int i = 0; i < names.size(); i++) {
+        keep(names.get(i), results.get(i));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void keep(String job, Trees trees) {
+    if (owner != null) {
+      grown.put(jobs.get(job), trees);
+    } else {
+      board.exchange().put(job, trees.bytes());
+      board.exchange().put(job + WORKER, board.worker().getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  @Override
+  public void close() {
+    learner = null;
+  }
+}

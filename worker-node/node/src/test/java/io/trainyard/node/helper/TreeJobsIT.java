@@ -1,0 +1,131 @@
+package io.trainyard.node.helper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.trees.Trees;
+import io.trainyard.node.testing.RealServices;
+import io.trainyard.node.testing.RealServicesExtension;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(RealServicesExtension.class)
+@SuppressWarnings("NullAway.Init")
+class TreeJobsIT {
+  private final ExchangeKeys keys = new ExchangeKeys(UUID.randomUUID().toString(), 1);
+  private final TreeLearner learner = new TreeLearner(job());
+  private final List<String> workers = new ArrayList<>();
+
+  /** Each reading is a second later, so each tree is followed by a step. */
+  private final AtomicLong nanos = new AtomicLong();
+
+  private RedisExchange exchange;
+
+  @BeforeEach
+  void connect(RealServices services) {
+    exchange = new RedisExchange(services.redisSettings(Duration.ofSeconds(30)));
+  }
+
+  @AfterEach
+  void disconnect() {
+    exchange.close();
+  }
+
+  @Test
+  void theOwnerTakesTheTreesOfAHelperAndGrowsTheRest() throws IOException {
+    TreeLearner.Job first = learner.jobs().get(0);
+    TreeJobs helper = jobs("worker-2", System::nanoTime);
+    helper.prepare(() -> {});
+    helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
+
+    Map<TreeLearner.Job, Trees> grown =
+        jobs("worker-1", System::nanoTime).finish(listener(() -> {}));
+
+    assertThat(workers).containsExactlyInAnyOrder("worker-2", "worker-1", "worker-1", "worker-1");
+    assertThat(grown).containsOnlyKeys(learner.jobs());
+    assertThat(board("worker-2").posted()).isEmpty();
+    assertThat(Objects.requireNonNull(grown.get(first)).bytes())
+        .isEqualTo(learner.learn(List.of(first), () -> false).orElseThrow().get(0).bytes());
+  }
+
+  @Test
+  void aStopEndsTheJobsBetweenTwoTreesAndFreesThem() {
+    AtomicLong steps = new AtomicLong();
+    JobOwner.Listener stopping =
+        listener(
+            () -> {
+              if (steps.incrementAndGet() > 3) {
+                throw new HelpStoppedException();
+              }
+            });
+    TreeJobs owner = jobs("worker-1", () -> nanos.addAndGet(1_000_000_000));
+
+    assertThatThrownBy(() -> owner.finish(stopping)).isInstanceOf(HelpStoppedException.class);
+
+    JobBoard other = board("worker-2");
+    assertThat(workers).isEmpty();
+    assertThat(learner.jobs()).allMatch(job -> other.claim(other.nameOf(job)));
+  }
+
+  private JobOwner.Listener listener(Runnable onStep) {
+    return new JobOwner.Listener() {
+      @Override
+      public void step() {
+        onStep.run();
+      }
+
+      @Override
+      public void await(Duration time) {
+        throw new AssertionError("no other worker has claimed a job");
+      }
+
+      @Override
+      public void done(String job, String worker) {
+        workers.add(worker);
+      }
+    };
+  }
+
+  private TreeJobs jobs(String worker, LongSupplier nanoTime) {
+    return new TreeJobs(board(worker), step -> learner, nanoTime);
+  }
+
+  private JobBoard board(String worker) {
+    return new JobBoard(exchange, keys, worker, Duration.ofMinutes(1)).ofTrees();
+  }
+
+  private static TrainingJob job() {
+    ItemShape shape = ItemShape.of(4);
+    byte[] raw = new byte[60 * (Short.BYTES + shape.size())];
+    new Random(1).nextBytes(raw);
+    for (int at = 0; at < raw.length; at += Short.BYTES + shape.size()) {
+      ByteBuffer.wrap(raw).putShort(at, (short) (raw[at + Short.BYTES] < 0 ? 1 : 0));
+    }
+    InMemorySplitData rows = new InMemorySplitData(List.of(new ChunkCodec(shape, 2).unpack(raw)));
+    Hyperparameters settings =
+        new Hyperparameters(1, 8, 0.01, 1, Map.of("trees", true, "folds", 2L));
+    return TrainingJob.of(
+        NetworkLayout.of(ModelType.MLP, shape, 2, settings), settings, rows, rows, rows);
+  }
+}
