@@ -88,7 +88,8 @@ final class RowField {
   /** The words to choose from; empty for a text field. */
   private static List<String> words(InputColumn input) {
     if (input instanceof InputColumn.CategoryInput category) {
-      return category.words();
+      // Other lists and codes mean something, too, so they can be typed.
+      return category.parts().isEmpty() ? category.words() : List.of();
     }
     boolean opposites =
         input instanceof InputColumn.NumberInput number

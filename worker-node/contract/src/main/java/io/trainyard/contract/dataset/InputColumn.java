@@ -92,11 +92,12 @@ public sealed interface InputColumn {
 
   /**
    * A column of words. It gives one number for each of its values: 1 for the value of the cell, 0
-   * for the others. A value that is not listed gives only zeros.
+   * for the others. A value that is not listed gives only zeros. The numbers of its parts follow.
    *
    * @param values the values that have a number of their own, in the order of these numbers
    * @param fill the value for an empty cell: the most frequent one, or an empty text if gaps are a
    *     value of their own
+   * @param parts what it takes from lists or codes; an empty cell has those of the fill
    * @param rareValues whether the training rows had further values, too rare to be listed
    */
   record CategoryInput(
@@ -105,22 +106,25 @@ public sealed interface InputColumn {
       String fill,
       List<String> gaps,
       String example,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<CellPart> parts,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean rareValues)
       implements InputColumn {
     public CategoryInput {
       gaps = List.copyOf(gaps);
       values = List.copyOf(values);
+      parts = List.copyOf(parts);
     }
 
-    /** Creates a column that lists all its values. */
+    /** Creates a column that gives only the numbers of its values. */
     public CategoryInput(
         String name, List<String> values, String fill, List<String> gaps, String example) {
-      this(name, values, fill, gaps, example, null);
+      this(name, values, fill, gaps, example, List.of(), null);
     }
 
     @Override
     public int size() {
-      return values.size();
+      return values.size() + parts.size();
     }
 
     @Override
@@ -130,7 +134,9 @@ public sealed interface InputColumn {
 
     @Override
     public List<Feature> features() {
-      return values.stream().map(this::feature).toList();
+      return Stream.concat(
+              values.stream().map(this::feature), parts.stream().map(part -> part.feature(name)))
+          .toList();
     }
 
     private Feature feature(String value) {

@@ -39,7 +39,7 @@ public sealed interface Preparation
   /** Null if the label is a class. */
   @Nullable NumberLabel numberLabel();
 
-  /** Whether it has {@link DerivedInput}s, which version 0.2.0 would drop. */
+  /** Whether it has {@link DerivedInput}s or {@link CellPart}s, which version 0.2.0 would drop. */
   default boolean derivesInputs() {
     return false;
   }

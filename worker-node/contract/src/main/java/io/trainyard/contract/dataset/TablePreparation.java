@@ -108,7 +108,11 @@ public record TablePreparation(
   @Override
   public boolean derivesInputs() {
     return inputs.stream()
-        .anyMatch(input -> input instanceof InputColumn.NumberInput && input.size() > 1);
+        .anyMatch(
+            input ->
+                input instanceof InputColumn.CategoryInput category
+                    ? !category.parts().isEmpty()
+                    : input.size() > 1);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.data.table.column.CellShape.Form;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,16 +10,23 @@ import java.util.List;
 
 /** Counts the cells of a category in the training rows, and chooses its inputs. Not thread-safe. */
 final class CategoryCounts {
-  /** If even the most frequent values cover few rows, they are not worth many inputs. */
+  /** Of lists, only the most usual combinations are values; of scattered codes, as few. */
   private static final CategoryValues FEW = new CategoryValues(10, 10);
 
+  /** Values that so many rows have need no parts. */
+  private static final int WELL_KNOWN = 5;
+
   private final TableColumn column;
+  private final Form form;
   private final long[] counts;
+  private final PartCounts parts;
   private long rows;
 
   CategoryCounts(TableColumn column) {
     this.column = column;
+    this.form = column.form();
     this.counts = new long[column.words().names().size()];
+    this.parts = new PartCounts(form == Form.LIST);
   }
 
   /** Whether it may want more than the usual number of inputs. */
@@ -30,27 +39,35 @@ final class CategoryCounts {
    *
    * @param word its position among the column's words; negative for another one
    */
-  void add(int word) {
+  void add(int word, String cell) {
     rows++;
     if (word >= 0) {
       counts[word]++;
     }
+    if (form != Form.PLAIN) {
+      parts.add(cell);
+    }
   }
 
   CategoryInput input(CategoryValues room, boolean learnsFromGaps, String example) {
+    boolean split = form == Form.LIST || 10 * covered(room.frequent(counts), WELL_KNOWN) < 9 * rows;
+    List<CellPart> chosen =
+        split ? parts.choose(form == Form.LIST ? room.most() : CategoryValues.USUAL) : List.of();
     boolean scattered =
         isLarge() && 10 * covered(Math.max(CategoryValues.USUAL, room.frequent(counts)), 1) < rows;
     List<String> values =
         new ArrayList<>(
-            scattered
+            PartValues.areItems(chosen) || scattered
                 ? FEW.choose(column.words().names(), counts, 1)
-                : room.choose(column.words().names(), counts, CategoryValues.USUAL));
+                : room.choose(
+                    column.words().names(), counts, chosen.isEmpty() ? CategoryValues.USUAL : 1));
     boolean rare = covered(values.size(), 1) < rows;
     if (learnsFromGaps && !values.contains("")) {
       values.add("");
     }
     String fill = learnsFromGaps ? "" : values.get(0);
-    return new CategoryInput(column.name(), values, fill, List.of(), example, rare ? true : null);
+    return new CategoryInput(
+        column.name(), values, fill, List.of(), example, chosen, rare ? true : null);
   }
 
   /** How many rows have one of the most frequent values, counting only values with enough rows. */

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class CategoryRenumbering {
   private final TablePreparation preparation;
 
+  private final StagedCells cells;
+
   /** For each category, the final position of each word; null for numbers. */
   private final double[] @Nullable [] positions;
 
@@ -23,14 +25,19 @@ final class CategoryRenumbering {
    */
   CategoryRenumbering(TablePreparation preparation, List<TableColumn> columns) {
     this.preparation = preparation;
+    this.cells = new StagedCells(columns);
     this.positions = new double[columns.size()][];
     for (int i = 0; i < positions.length; i++) {
       InputColumn input = preparation.inputs().get(i);
       if (input instanceof CategoryInput category) {
-        CategoryCells cells = new CategoryCells(category.values());
-        positions[i] = columns.get(i).words().names().stream().mapToDouble(cells::parse).toArray();
+        CategoryCells values = new CategoryCells(category.values());
+        positions[i] = columns.get(i).words().names().stream().mapToDouble(values::parse).toArray();
       }
     }
+  }
+
+  StagedCells cells() {
+    return cells;
   }
 
   TablePreparation preparation() {

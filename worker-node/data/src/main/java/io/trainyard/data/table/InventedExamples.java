@@ -66,6 +66,7 @@ public final class InventedExamples {
           words.fill(),
           words.gaps(),
           valueOf(words),
+          words.parts(),
           words.rareValues());
     }
     NumberInput number = (NumberInput) input;

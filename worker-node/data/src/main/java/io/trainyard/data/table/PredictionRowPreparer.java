@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,11 @@ public final class PredictionRowPreparer {
             .mapToObj(i -> text(texts.get(i), cells[inputs.size() + i], ofRow))
             .toList();
     return new Encoded(
-        new ItemContent(preparer.encode(values, cutTexts), cutTexts), ofRow, ofRow.sentences());
+        new ItemContent(
+            preparer.encode(values, i -> written(Objects.requireNonNull(cells[i])), cutTexts),
+            cutTexts),
+        ofRow,
+        ofRow.sentences());
   }
 
   /** The cell of each input and text. */
@@ -185,7 +190,11 @@ public final class PredictionRowPreparer {
     String text = written(cell);
     CellText parsed = CellText.of(text);
     double value = parsers.get(input).parse(parsed);
-    if (number ? Double.isNaN(value) : value == CategoryCells.OTHER) {
+    if (!number && value == CategoryCells.OTHER) {
+      preparer
+          .unknown(input, parsed.toString())
+          .ifPresent(unknown -> ofRow.addUnknown(inputs.get(input), unknown));
+    } else if (Double.isNaN(value) && number) {
       ofRow.addUnknown(inputs.get(input), parsed);
     } else if (inputs.get(input) instanceof NumberInput known) {
       ofRow.checkPercentage(known, value, text);

@@ -7,7 +7,12 @@ import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Turns the values of a row into the numbers that the network receives. Imports and predictions
@@ -20,6 +25,7 @@ final class RowPreparer {
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final double[] fills;
+  private final Map<Integer, PartValues> parts = new HashMap<>();
   private final int size;
 
   RowPreparer(TablePreparation preparation) {
@@ -27,6 +33,11 @@ final class RowPreparer {
     this.texts = preparation.texts();
     this.fills = inputs.stream().mapToDouble(RowPreparer::fill).toArray();
     this.size = preparation.itemSize();
+    for (int i = 0; i < inputs.size(); i++) {
+      if (inputs.get(i) instanceof CategoryInput category && !category.parts().isEmpty()) {
+        parts.put(i, new PartValues(category));
+      }
+    }
   }
 
   private static double fill(InputColumn input) {
@@ -39,14 +50,21 @@ final class RowPreparer {
     return inputs.size();
   }
 
+  /** What was not learned of a cell that is none of the values of its category. */
+  Optional<String> unknown(int input, String cell) {
+    PartValues known = parts.get(input);
+    return known == null ? Optional.of(cell) : known.unknown(cell);
+  }
+
   /**
    * Encodes a row.
    *
    * @param values for each input a number, the position of a category's value or a negative number
    *     for another value; NaN for a gap
+   * @param cells the cell of an input that has parts
    * @param cutTexts the texts as their slots hold them
    */
-  float[] encode(double[] values, List<String> cutTexts) {
+  float[] encode(double[] values, IntFunction<String> cells, List<String> cutTexts) {
     float[] item = new float[size];
     int at = 0;
     for (int i = 0; i < values.length; i++) {
@@ -63,6 +81,11 @@ final class RowPreparer {
         }
       } else if (value >= 0) {
         item[at + (int) value] = 1;
+      }
+      if (input instanceof CategoryInput category && !category.parts().isEmpty()) {
+        boolean gap = Double.isNaN(values[i]);
+        Objects.requireNonNull(parts.get(i))
+            .write(gap ? category.fill() : cells.apply(i), item, at);
       }
       at += input.size();
     }

@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stages the rows of a table, each as one double for every input, followed by its texts and a label
- * that is a number. Rows without a class are left out and counted. Not thread-safe.
+ * Stages the rows of a table, each as one double for every input, followed by its lists and codes,
+ * its texts and a label that is a number. Rows without a class are left out and counted. Not
+ * thread-safe.
  */
 final class RowStaging {
   private static final int SAMPLES = 20;
@@ -30,11 +31,13 @@ final class RowStaging {
 
   private final ItemStaging staging;
   private final DatasetFaults faults;
+  private final StagedCells kept;
   private final StagedTexts texts;
   private final List<ItemSample> samples = new ArrayList<>();
   private long withoutClass;
 
-  RowStaging(ItemStaging staging, DatasetFaults faults, StagedTexts texts) {
+  RowStaging(ItemStaging staging, DatasetFaults faults, StagedCells kept, StagedTexts texts) {
+    this.kept = kept;
     this.texts = texts;
 
     this.staging = staging;
@@ -74,8 +77,7 @@ final class RowStaging {
                 DatasetFault.ofLine(
                     file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
     ByteBuffer item =
-        ByteBuffer.allocate(
-            inputs.size() * Double.BYTES + texts.bytes() + LabelCells.bytes(labels.isNumber()));
+        ByteBuffer.allocate(kept.bytes() + texts.bytes() + LabelCells.bytes(labels.isNumber()));
     try (DataRows rows = table.rows(ragged)) {
       Row row = new Row();
       while (rows.read(row)) {
@@ -86,6 +88,7 @@ final class RowStaging {
           List<String> cells =
               IntStream.of(textColumns).mapToObj(column -> cell(row, column)).toList();
           inputs.read(row, item.clear());
+          kept.write(input -> row.cell(inputs.position(input)), item);
           texts.write(cells, item);
           labels.write(row.cell(classColumn), item);
           staging.add(split, name, item.array(), origins.apply(row));

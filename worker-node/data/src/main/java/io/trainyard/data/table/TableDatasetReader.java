@@ -115,7 +115,7 @@ public final class TableDatasetReader {
             textColumns.stream().map(TableColumn::name).toList(),
             new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
     TableColumn classes = classColumn(columns);
-    RowStaging rows = new RowStaging(staging, faults, texts);
+    RowStaging rows = new RowStaging(staging, faults, new StagedCells(inputs), texts);
     int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
     rows.addAll(
         table,
@@ -232,7 +232,7 @@ public final class TableDatasetReader {
     all.addAll(DatasetCheck.check(staging, faults, label.isNumberLabel()));
     List<TableColumn> inputs = inputs(columns);
     int rowBytes =
-        inputs.size() * Double.BYTES + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
+        new StagedCells(inputs).bytes() + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
     StagedItems training = staging.trainingItems(rowBytes);
     Optional<StagedItems> test = staging.testItems(rowBytes);
     SplitChoice choice =

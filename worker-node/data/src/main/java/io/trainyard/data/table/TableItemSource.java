@@ -17,8 +17,10 @@ final class TableItemSource implements IndexedItems {
   private final RowPreparer preparer;
   private final ItemShape shape;
   private final TextSlots texts;
+  private final StagedCells cells;
 
   TableItemSource(StagedItems rows, CategoryRenumbering inputs) {
+    this.cells = inputs.cells();
     this.rows = rows;
     this.inputs = inputs;
     this.preparer = new RowPreparer(inputs.preparation());
@@ -53,13 +55,15 @@ final class TableItemSource implements IndexedItems {
 
   @Override
   public void read(long index, ByteBuffer into) throws IOException {
-    int numberBytes = preparer.inputs() * Double.BYTES;
+    int numberBytes = cells.bytes();
     ByteBuffer row = ByteBuffer.allocate(rows.itemBytes());
     rows.read(index, row);
     double[] values = new double[preparer.inputs()];
     row.flip().asDoubleBuffer().get(values);
     List<String> cutTexts = texts.read(row.array(), numberBytes);
-    for (float number : preparer.encode(inputs.withFinalPositions(values), cutTexts)) {
+    String[] kept = cells.read(row.array());
+    for (float number :
+        preparer.encode(inputs.withFinalPositions(values), i -> kept[i], cutTexts)) {
       into.putFloat(number);
     }
     into.put(row.slice(numberBytes, texts.bytes()));

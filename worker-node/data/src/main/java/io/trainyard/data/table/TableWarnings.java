@@ -67,11 +67,21 @@ final class TableWarnings {
   }
 
   private static void addCategory(CategoryInput input, TableColumn column, List<String> warnings) {
+    if (PartValues.areItems(input.parts())) {
+      warnings.add(
+          ImportNote.READ_AS_LISTS.sentence(
+              input.name(), Words.printable(input.parts().get(0).text())));
+      return;
+    }
     WordSurvey survey = column.profile().survey();
     if (survey.different() > ColumnPreview.MAX_COUNTED
         && survey.different() > input.words().size()) {
       ImportNote note = survey.complete() ? ImportNote.VALUES_RARE : ImportNote.VALUES_COUNTLESS;
       warnings.add(note.sentence(input.name(), survey.different(), input.words().size()));
+    }
+    if (!input.parts().isEmpty()) {
+      warnings.add(
+          ImportNote.READ_AS_PARTS.sentence(input.name(), Words.printable(input.values().get(0))));
     }
   }
 

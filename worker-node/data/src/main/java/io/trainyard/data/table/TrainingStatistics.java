@@ -79,12 +79,13 @@ final class TrainingStatistics {
       throws IOException {
     TrainingStatistics statistics =
         new TrainingStatistics(columns, splits.size(Split.TRAINING), items.items());
+    StagedCells kept = new StagedCells(columns);
     ByteBuffer row = ByteBuffer.allocate(items.itemBytes());
     for (long index = 0; index < items.items(); index++) {
       if (splits.splitOf(index) == Split.TRAINING) {
         items.read(index, row.clear());
-        statistics.add(row.flip());
-        texts.addTraining(row.array(), row.position());
+        statistics.add(row.flip(), kept.read(row.array()));
+        texts.addTraining(row.array(), kept.bytes());
       }
     }
     return IntStream.range(0, columns.size())
@@ -92,7 +93,7 @@ final class TrainingStatistics {
         .toList();
   }
 
-  private void add(ByteBuffer row) {
+  private void add(ByteBuffer row, String[] cells) {
     boolean sampled = rows % sampleStep == 0;
     int place = (int) (rows / sampleStep);
     for (int i = 0; i < means.length; i++) {
@@ -100,7 +101,7 @@ final class TrainingStatistics {
       counts[i] += Double.isNaN(value) ? 0 : 1;
       if (words[i] != null) {
         if (!Double.isNaN(value)) {
-          words[i].add((int) value);
+          words[i].add((int) value, cells[i]);
         }
         continue;
       }

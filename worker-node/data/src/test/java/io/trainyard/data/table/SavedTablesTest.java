@@ -125,7 +125,7 @@ class SavedTablesTest {
   }
 
   @Test
-  void leavesOutTheNamesTicketsAndCabinsOfAPassengerList() throws IOException {
+  void leavesOutOnlyTheNamesOfAPassengerList() throws IOException {
     String header = "survived,pclass,name,sex,age,sibsp,parch,ticket,fare,cabin,embarked\n";
     String row =
         "{0/1/0},{1..3},\"Family{1..}, {Mr/Mrs}. Given\",{male/female},{19/33/4.5//61/27/48},{0..4},"
@@ -136,7 +136,7 @@ class SavedTablesTest {
 
     assertRead(
         tables.file("passengers.csv", (header + passengers).replace("\n", "\r\n")),
-        "pclass, sex, age, sibsp, parch, fare, embarked",
+        "pclass, sex, age, sibsp, parch, ticket, fare, cabin, embarked",
         "0 594, 1 297");
   }
 

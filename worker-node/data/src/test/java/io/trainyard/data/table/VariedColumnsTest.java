@@ -1,13 +1,17 @@
 package io.trainyard.data.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -18,9 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a network learns from thousands of values, and what predictions say of odd cells. */
+/** What a network learns from thousands of values, from lists and from codes with parts. */
 class VariedColumnsTest {
+  private static final List<String> EXTRAS =
+      List.of(
+          "wifi", "pool", "free parking", "gym", "spa", "air conditioning", "bar", "tv", "lift");
 
   @TempDir Path folder;
   private final Random random = new Random(1);
@@ -35,14 +43,18 @@ class VariedColumnsTest {
   }
 
   @Test
-  void scatteredWordsGetFewInputsAndANote() throws IOException {
-    ParsedDataset table = read("town", 52_000, row -> "Town " + row % 13_001);
+  void scatteredCodesGiveTheirLeadingDigitsAndTheirNumber() throws IOException {
+    ParsedDataset table = read("zip", 40_000, row -> "%05d".formatted(row % 13_001 * 7));
     PredictionRowPreparer rows = new PredictionRowPreparer(preparation(table));
 
-    rows.encode(Map.of("town", "Town 13000", "size", 1));
-
-    assertThat(category(table).size()).isEqualTo(10);
-    assertThat(rows.notes()).singleElement().asString().contains("had seldom or never");
+    assertThat(category(table).size()).isLessThan(3000);
+    assertThat(inputs(table, "01067"))
+        .isEqualTo(inputs(table, "1067"))
+        .containsKey("zip (number 1)");
+    assertThat(inputs(table, "10671")).containsKey("zip (10xxx)");
+    rows.encode(Map.of("zip", 10_671, "size", 1));
+    assertThat(rows.notes())
+        .containsExactly("Column zip has \"10671\", which the training data had seldom or never.");
   }
 
   @Test
@@ -50,6 +62,54 @@ class VariedColumnsTest {
     assertThat(read("zip", 2000, row -> "" + row * 7919 % 99_991).warnings())
         .containsExactly(
             "Column zip has too many different codes for a category, so they are learned as numbers.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"|", ";", ", ", "', '"})
+  void aListGivesItsItemsInAnyOrderAndSpelling(String separator) throws IOException {
+    ParsedDataset table = read("extras", 300, row -> list(separator));
+    PredictionRowPreparer rows = new PredictionRowPreparer(preparation(table));
+
+    assertThat(inputs(table, "[\"Pool\", \"free parking\"];WIFI").keySet())
+        .containsExactlyInAnyOrder(
+            "extras (has wifi)", "extras (has pool)", "extras (has free parking)");
+    rows.encode(Map.of("extras", List.of("tv", "bar", "wifi"), "size", 1));
+    rows.encode(Map.of("extras", "tv|sauna", "size", 1));
+    assertThat(rows.notes()).singleElement().asString().contains("has \"sauna\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"%s%d, C85", "%s/%d/P, c/085/P", "%2$d-%1$s, 85 C"})
+  void aCodeGivesItsLettersAndNumbers(String format, String cell) throws IOException {
+    ParsedDataset table =
+        read(
+            "cabin",
+            200,
+            row -> format.formatted("ABC".charAt(row % 3), 100 + random.nextInt(300)));
+
+    assertThat(inputs(table, cell)).containsOnlyKeys("cabin (letters 1: c)", "cabin (number 1)");
+    assertThat(inputs(table, cell).get("cabin (number 1)")).isCloseTo(85, within(0.01));
+    assertThat(preparation(table).derivesInputs()).isTrue();
+  }
+
+  @Test
+  void storedRowsAreWhatPredictionsGet() throws IOException {
+    List<IntFunction<String>> kinds =
+        List.of(
+            row -> row % 9 == 0 ? "NA" : list("|"),
+            row -> row == 7 ? "" : (300 + row / 15) + "_" + (1 + row % 15),
+            row -> row % 2 == 0 ? "" : "\u00C4\u00DF" + random.nextInt(90));
+    for (IntFunction<String> kind : kinds) {
+      List<String> cells = IntStream.range(0, 150).mapToObj(kind).toList();
+      try (ParsedDataset table = new TableFixture(folder).read(text("cell", 150, cells::get))) {
+        PredictionRowPreparer rows = new PredictionRowPreparer(preparation(table));
+        assertThat(category(table).parts()).isNotEmpty();
+        for (int row = 0; row < cells.size(); row++) {
+          assertThat(TableFixture.item(table, row))
+              .isEqualTo(rows.encode(Map.of("cell", cells.get(row), "size", size(row))).numbers());
+        }
+      }
+    }
   }
 
   @ParameterizedTest
@@ -107,6 +167,25 @@ class VariedColumnsTest {
     rows.encode(Map.of("at", "5.3.2024 17:30" + given, "size", 1));
 
     assertThat(rows.notes()).hasSize(note == null ? 0 : 1).allMatch(said -> said.contains(note));
+  }
+
+  private String list(String separator) {
+    return EXTRAS.stream()
+        .filter(extra -> random.nextBoolean())
+        .collect(Collectors.joining(separator));
+  }
+
+  /** The inputs of the first column that are not 0, in their own units. */
+  private static Map<String, Double> inputs(ParsedDataset table, String cell) {
+    CategoryInput column = category(table);
+    float[] item =
+        new PredictionRowPreparer(preparation(table)).encode(Map.of(column.name(), cell)).numbers();
+    List<Feature> features = column.features();
+    Map<String, Double> inputs = new HashMap<>();
+    IntStream.range(0, features.size())
+        .filter(i -> item[i] != 0)
+        .forEach(i -> inputs.put(features.get(i).name(), features.get(i).value(item[i])));
+    return inputs;
   }
 
   private static CategoryInput category(ParsedDataset table) {

@@ -1,6 +1,7 @@
 package io.trainyard.engine.familiarity;
 
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.model.UnfamiliarCell;
 import io.trainyard.data.item.ItemShape;
@@ -46,14 +47,17 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     int at = 0;
     for (int column = 0; column < values.length; column++) {
       InputColumn input = inputs.get(column);
-      // Derived inputs cannot leave their range.
-      int counted = input instanceof NumberInput ? 1 : input.size();
-      for (int i = 0; i < counted; i++) {
+      for (int i = 0; i < judged(input); i++) {
         values[column] += item[at + i];
       }
       at += input.size();
     }
     return values;
+  }
+
+  /** How many of the first numbers of a column are judged: not what is derived from its cells. */
+  static int judged(InputColumn input) {
+    return input instanceof CategoryInput category ? category.values().size() : 1;
   }
 
   /** How many numbers of an item the columns fill. */
@@ -135,7 +139,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
       closedColumns += closed ? 1 : 0;
       Arrays.fill(floors, at, at + input.size(), -Float.MAX_VALUE);
       Arrays.fill(ceilings, at, at + input.size(), Float.MAX_VALUE);
-      Arrays.fill(ofClosedColumn, at, at + input.size(), closed ? 1 : 0);
+      Arrays.fill(ofClosedColumn, at, at + judged(input), closed ? 1 : 0);
       if (number) {
         floors[at] = floor(column);
         ceilings[at] = ceiling(column);

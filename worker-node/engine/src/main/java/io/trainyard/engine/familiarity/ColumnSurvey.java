@@ -78,12 +78,12 @@ public final class ColumnSurvey {
 
   /**
    * Good and Turing: a new word is as likely as one that occurred once. Words without an input look
-   * like new ones.
+   * like new ones, and lists and codes with parts are expected to be new.
    */
   private boolean expectsNewWords(int from, CategoryInput column) {
     int to = from + column.values().size();
     long repeated = Arrays.stream(ones, from, to).filter(count -> count > 1).sum();
-    return rows - repeated > NEW_WORDS * rows;
+    return !column.parts().isEmpty() || rows - repeated > NEW_WORDS * rows;
   }
 
   /** Judges each row by the ranges of all other rows, and lets only few of them fail. */

@@ -167,8 +167,11 @@ public final class OnnxGraph {
 
   /** Returns the complete file. */
   public ModelProto toModel(String version, Map<String, String> metadata) {
-    ModelProto.Builder model = ModelProto.newBuilder().setIrVersion(format).setGraph(graph);
-    model.addOpsetImportBuilder().setVersion(operators);
+    // Only graphs that match patterns need ONNX Runtime 1.18.
+    boolean patterns = names.contains("RegexFullMatch");
+    ModelProto.Builder model =
+        ModelProto.newBuilder().setIrVersion(patterns ? 9 : format).setGraph(graph);
+    model.addOpsetImportBuilder().setVersion(patterns ? 20 : operators);
     model.addOpsetImportBuilder().setDomain(ML).setVersion(ML_OPERATORS);
     metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
     return model.setProducerName("Trainyard").setProducerVersion(version).build();

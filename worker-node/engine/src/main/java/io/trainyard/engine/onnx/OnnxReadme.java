@@ -51,6 +51,7 @@ final class OnnxReadme {
             .with("tokenizers", TOKENIZERS)
             .with("tokens", encoder.filter(used -> used.input() == Encoder.Input.TEXTS).isPresent())
             .withOptional("encoder", encoder.map(OnnxReadme::credit).orElse(null))
+            .with("oldestRuntime", "1.16")
             .with("pip", "")
             .with("npm", "")
             .with("browserNote", "")

@@ -2,6 +2,8 @@ package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.CellPart;
+import io.trainyard.contract.dataset.CellPart.Kind;
 import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -75,6 +77,13 @@ class ModelReadmeTest {
         new TablePreparation(
             List.of(
                 new CategoryInput("sex", List.of("male", "female", ""), "", List.of(), "male"),
+                withParts(
+                    "extras", CellPart.flag(Kind.ITEM, 0, "tv"), CellPart.flag(Kind.ITEM, 0, "c")),
+                withParts(
+                    "cabin",
+                    CellPart.flag(Kind.LETTERS, 1, "p"),
+                    CellPart.flag(Kind.LEADING, 0, "8x"),
+                    new CellPart(Kind.NUMBER, 0, "", 50, 30)),
                 number("age", NumericColumnFormat.DECIMAL_POINT, 28, 30, 14),
                 number("fare", NumericColumnFormat.DECIMAL_COMMA, 7, 1000, 600),
                 number("alone", NumericColumnFormat.YES_NO, 0, 0.4, 0.5),
@@ -99,14 +108,14 @@ class ModelReadmeTest {
     Path file = folder.resolve("model.zip");
     ModelFile.write(model, file);
     List<Map<String, String>> rows = new ArrayList<>();
-    rows.add(row("22", "1.234,50 €", "female", "yes", "24.12.2001", "17:30"));
-    rows.add(row("", "-5", "MALE", "no", "1.2.1999 08:15:30", ""));
-    rows.add(row("NA", "0,5", "other", "true", "", "0:01"));
+    rows.add(row("22", "1.234,50 €", "female", "yes", "24.12.2001", "17:30", "c85", "C85"));
+    rows.add(row("", "-5", "MALE", "no", "1.2.1999 08:15:30", "", "", ""));
+    rows.add(row("NA", "0,5", "other", "true", "", "0:01", "NA", "NA"));
     Random random = new Random(3);
     for (int i = 0; i < 400; i++) {
       rows.add(row(COLUMNS.stream().map(name -> cell(random, name)).toArray(String[]::new)));
     }
-    StringBuilder table = new StringBuilder("age;fare;sex;\"alone\";boarded;at\n");
+    StringBuilder table = new StringBuilder("age;fare;sex;\"alone\";boarded;at;extras;cabin\n");
     rows.forEach(row -> table.append(String.join(";", row.values()) + "\n"));
     Path csv = Files.writeString(folder.resolve("new.csv"), table);
 
@@ -124,6 +133,10 @@ class ModelReadmeTest {
   /** What people write into each column. */
   private static final Map<String, List<String>> CELLS =
       Map.of(
+          "extras",
+          List.of("TV|c", "['tv', 'spa']", "c", "ctv", "[]"),
+          "cabin",
+          List.of("B/0/P", "b 085 p", "850_1", "P", "123456789"),
           "age",
           List.of(
               "(24.05)",
@@ -168,11 +181,15 @@ class ModelReadmeTest {
           List.of("02:10 PM", "12:10 a.m.", "17:30:15", "오후 5:30", "25", "08:15Z"));
 
   private static final List<String> COLUMNS =
-      List.of("age", "fare", "sex", "alone", "boarded", "at");
+      List.of("age", "fare", "sex", "alone", "boarded", "at", "extras", "cabin");
 
   private static String cell(Random random, String column) {
     List<String> cells = CELLS.getOrDefault(column, List.of());
     return cells.get(random.nextInt(cells.size()));
+  }
+
+  private static CategoryInput withParts(String name, CellPart... parts) {
+    return new CategoryInput(name, List.of("C85"), "C85", List.of(), "C85", List.of(parts), true);
   }
 
   private static NumberInput number(

@@ -123,7 +123,7 @@ class OnnxConverterTest {
   }
 
   @Test
-  void derivesTheSameGapsAndPartsOfDates() throws Exception {
+  void derivesTheSameGapsAndPartsOfDatesListsAndCodes() throws Exception {
     TableSample table = TableSample.of(ITEMS, TableSample.withDerivedInputs());
     TrainedModel model = table.train();
     Map<String, OnnxTensor> inputs = new HashMap<>();

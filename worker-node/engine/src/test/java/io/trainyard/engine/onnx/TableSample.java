@@ -1,5 +1,7 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.contract.dataset.CellPart;
+import io.trainyard.contract.dataset.CellPart.Kind;
 import io.trainyard.contract.dataset.DerivedInput;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
@@ -18,11 +20,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 
 /** A table with random rows. A cell is a Double or a String. */
 record TableSample(TablePreparation preparation, List<Map<String, Object>> rows) {
   private static final int GAPS_IN = 8;
   private static final List<String> GAPS = List.of("", "nan");
+  private static final List<String> PIECES =
+      List.of(
+          "wifi|",
+          ";pool",
+          ", c++ ,",
+          "['f\u00F6hn']",
+          "c",
+          "\u00F6",
+          "/",
+          "/",
+          "0",
+          "85",
+          "4",
+          "9761",
+          "_2039487 ");
 
   static TableSample of(int rows, List<InputColumn> columns) {
     return of(rows, columns, GAPS_IN);
@@ -76,6 +94,16 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
             "1",
             List.of(DerivedInput.GAP)),
         number("size", 5, 2),
+        withParts(
+            "extras", "wifi|pool", item("wifi"), item("pool"), item("c++"), item("f\u00F6hn")),
+        withParts(
+            "cabin",
+            "C85",
+            CellPart.flag(Kind.LETTERS, 0, "c"),
+            CellPart.flag(Kind.LETTERS, 1, "\u00F6"),
+            CellPart.flag(Kind.LEADING, 0, "8x"),
+            new CellPart(Kind.NUMBER, 0, "", 50, 1e3),
+            new CellPart(Kind.NUMBER, 1, "", 1e6, 3e6)),
         new NumberInput(
             "sold",
             NumericColumnFormat.DATE_YEAR_FIRST,
@@ -87,6 +115,14 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
             List.of(DerivedInput.values())));
   }
 
+  private static CategoryInput withParts(String name, String value, CellPart... parts) {
+    return new CategoryInput(name, List.of(value), value, List.of(), value, List.of(parts), true);
+  }
+
+  private static CellPart item(String text) {
+    return CellPart.flag(Kind.ITEM, 0, text);
+  }
+
   static CategoryInput category(String name, String... values) {
     return new CategoryInput(name, List.of(values), values[1], List.of(), values[0]);
   }
@@ -96,7 +132,7 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
     if (column instanceof CategoryInput category) {
       int value = random.nextInt(category.values().size() + 1);
       boolean known = value < category.values().size();
-      String word = known ? category.values().get(value) : "never seen";
+      String word = known ? category.values().get(value) : unknown(category, random);
       return gap
           ? GAPS.get(value % 2)
           : random.nextBoolean() ? word : word.toUpperCase(Locale.ROOT);
@@ -104,6 +140,15 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
     NumberInput number = (NumberInput) column;
     double nothing = random.nextBoolean() ? Double.NaN : Double.POSITIVE_INFINITY;
     return gap ? nothing : number.mean() + (4 * random.nextDouble() - 2) * number.deviation();
+  }
+
+  private static String unknown(CategoryInput column, SplittableRandom random) {
+    return column.parts().isEmpty()
+        ? "never seen"
+        : random
+            .ints(random.nextInt(2, 7), 0, PIECES.size())
+            .mapToObj(PIECES::get)
+            .collect(Collectors.joining());
   }
 
   TrainedModel train() {

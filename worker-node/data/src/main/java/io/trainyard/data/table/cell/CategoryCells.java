@@ -26,7 +26,7 @@ public final class CategoryCells implements CellParser {
 
   /** Spreadsheets and JSON turn the postal code 01067 into 1067. */
   public static String withoutLeadingZeros(String value) {
-    return LEADING_ZEROS.matcher(value).replaceFirst("");
+    return value.startsWith("0") ? LEADING_ZEROS.matcher(value).replaceFirst("") : value;
   }
 
   /** Returns the value's position in the list, {@link #OTHER}, or NaN if the value is missing. */

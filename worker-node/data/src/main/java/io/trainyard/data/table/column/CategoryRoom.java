@@ -3,7 +3,7 @@ package io.trainyard.data.table.column;
 /** Limits what columns that become categories may add to a dataset. Not thread-safe. */
 final class CategoryRoom {
   /** To all rows together (200 MB), and to one. */
-  static final long MOST_NUMBERS = 50_000_000;
+  private static final long MOST_NUMBERS = 50_000_000;
 
   private static final int MOST_INPUTS = 2000;
 

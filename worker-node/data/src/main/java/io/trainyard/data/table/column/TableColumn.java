@@ -104,6 +104,11 @@ public record TableColumn(
     return profile.words();
   }
 
+  /** How the cells of a category are built. */
+  public CellShape.Form form() {
+    return use == ColumnUse.CATEGORY && !text ? VariedColumns.form(this) : CellShape.Form.PLAIN;
+  }
+
   /** The lowest number or date as text. */
   String lowest() {
     return valueText(range().lowest());

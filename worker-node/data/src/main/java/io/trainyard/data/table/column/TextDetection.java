@@ -31,6 +31,11 @@ public final class TextDetection {
     return endsWith(name, TEXT_NAME);
   }
 
+  /** Whether it says that the column has names, addresses or links. */
+  static boolean isOtherName(String name) {
+    return endsWith(name, OTHER_NAME);
+  }
+
   private static boolean endsWith(String name, Pattern word) {
     List<String> words = UninformativeColumns.words(name);
     return !words.isEmpty() && word.matcher(words.get(words.size() - 1)).matches();
@@ -63,7 +68,7 @@ public final class TextDetection {
     return column.syntax() == null
         && different(column) > 1
         && column.profile().values() > 1
-        && !endsWith(column.name(), OTHER_NAME);
+        && !isOtherName(column.name());
   }
 
   private static int different(TableColumn column) {

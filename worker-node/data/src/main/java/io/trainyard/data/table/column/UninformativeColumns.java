@@ -87,9 +87,7 @@ final class UninformativeColumns {
   /** {@link VariedColumns} may still take the column, once the label is chosen. */
   private static @Nullable String reasonForMany(ColumnProfile profile) {
     WordSurvey survey = profile.survey();
-    // Codes that cannot all have an input tell more as a number.
-    boolean few = survey.different() * profile.cells() <= CategoryRoom.MOST_NUMBERS;
-    if (few && survey.repeats() && profile.areMost(profile.numbers().count())) {
+    if (survey.repeats() && profile.areMost(profile.numbers().count())) {
       return null;
     }
     if (profile.texts().size() < profile.texts().limit()) {

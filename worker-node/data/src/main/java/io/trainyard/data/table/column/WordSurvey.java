@@ -15,8 +15,15 @@ import java.util.stream.IntStream;
  * @param frequent the most frequent texts
  * @param different how many there are; there are more unless it is complete
  * @param repeats whether most rows share their text with several others
+ * @param longest the length of the longest text
  */
-public record WordSurvey(WordCounts frequent, int different, boolean complete, boolean repeats) {
+public record WordSurvey(
+    WordCounts frequent,
+    int different,
+    boolean complete,
+    boolean repeats,
+    int longest,
+    CellShape shape) {
   /** A value that so many rows share can be learned from. */
   public static final int FREQUENT = 3;
 
@@ -43,7 +50,9 @@ public record WordSurvey(WordCounts frequent, int different, boolean complete, b
         mostFrequent(texts),
         texts.size(),
         uncounted == 0,
-        rows > 0 && 2 * repeated >= rows && 2L * texts.size() <= rows);
+        rows > 0 && 2 * repeated >= rows && 2L * texts.size() <= rows,
+        indexes(texts).map(i -> texts.word(i).length()).max().orElse(0),
+        CellShape.of(texts));
   }
 
   private static boolean isGap(String text) {

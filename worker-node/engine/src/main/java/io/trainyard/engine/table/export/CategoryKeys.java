@@ -31,6 +31,12 @@ record CategoryKeys(List<String> keys, long[] places) {
     return new CategoryKeys(keys, places);
   }
 
+  /** The texts that are gaps in a column. */
+  static List<String> gaps(CategoryInput column) {
+    CategoryCells cells = new CategoryCells(column.values());
+    return GAPS.stream().filter(gap -> Double.isNaN(cells.parse(gap))).toList();
+  }
+
   private static Stream<String> spellings(String value) {
     String lower = value.toLowerCase(Locale.ROOT);
     String capitalised =

@@ -64,7 +64,9 @@ public final class ColumnInputs {
       parts.addAll(standardised(withDatesInSeconds(sideBySide(numberInputs))));
     }
     for (int i = 0; i < categories.size(); i++) {
-      parts.add(oneHot(categories.get(i), separate ? textInputs.get(i) : column(textInputs, i)));
+      String texts = separate ? textInputs.get(i) : column(textInputs, i);
+      parts.add(oneHot(categories.get(i), texts));
+      parts.addAll(PartNumbers.of(graph, categories.get(i), texts));
     }
     return graph.add(
         "Gather",
@@ -155,7 +157,7 @@ public final class ColumnInputs {
             OnnxAttribute.of("keys_strings", keys.keys()),
             OnnxAttribute.of("values_int64s", keys.places()),
             OnnxAttribute.of("default_int64", -1));
-    String all = graph.integers(LongStream.range(0, column.size()).toArray());
+    String all = graph.integers(LongStream.range(0, column.values().size()).toArray());
     return graph.add(
         "Cast",
         List.of(graph.add("Equal", List.of(place, all))),

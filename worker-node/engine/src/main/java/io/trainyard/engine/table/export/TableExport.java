@@ -91,11 +91,18 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     List<String> shown = input.values().stream().limit(MAX_VALUES).map(TableExport::word).toList();
     int more = input.values().size() - MAX_VALUES;
     return Map.of(
-        "name", Templates.cell(input.name()),
-        "standardised", false,
-        "values", String.join(", ", shown),
-        "moreValues", more > 0 ? more : false,
-        "fill", word(input.fill()));
+        "name",
+        Templates.cell(input.name()),
+        "standardised",
+        false,
+        "values",
+        String.join(", ", shown),
+        "parts",
+        input.parts().isEmpty() ? false : input.parts().size(),
+        "moreValues",
+        more > 0 ? more : false,
+        "fill",
+        word(input.fill()));
   }
 
   private static String word(String value) {

@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** The ONNX inputs for a row: its columns, and its texts if it has any. */
 record TableInputs(TablePreparation table, Optional<TextInputs> texts) implements OnnxInputs {
+  private static final int MOST_WORDS = 100;
+
   @Override
   public String addTo(OnnxGraph graph, WeightsSource weights) throws IOException {
     return texts.isPresent() ? texts.get().add(graph, weights) : ColumnInputs.add(graph, table);
@@ -31,9 +33,15 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
             .over(Templates.beside(TableInputs.class))
             .with("argument", " TEXT".repeat(table.texts().size()))
             .with("cells", ExampleRowCode.pairs(filled))
+            .with("oldestRuntime", hasParts() ? "1.18" : "1.16")
             .with("hasColumns", !table.inputs().isEmpty())
             .with("hasTexts", texts.isPresent());
     return texts.map(inputs -> inputs.addTo(columns)).orElse(columns);
+  }
+
+  private boolean hasParts() {
+    return ColumnInputs.only(CategoryInput.class, table)
+        .anyMatch(column -> !column.parts().isEmpty());
   }
 
   private static Templates separate(List<InputColumn> columns) {
@@ -58,7 +66,10 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
 
   private static String value(InputColumn column) {
     if (column instanceof CategoryInput category) {
-      return category.words().stream().map(Templates::cell).collect(Collectors.joining(", "))
+      return category.words().stream()
+              .limit(MOST_WORDS)
+              .map(Templates::cell)
+              .collect(Collectors.joining(", "))
           + ", or another text";
     }
     return switch (((NumberInput) column).syntax()) {

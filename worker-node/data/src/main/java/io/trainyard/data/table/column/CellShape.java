@@ -1,0 +1,107 @@
+package io.trainyard.data.table.column;
+
+import io.trainyard.data.table.cell.CellParts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Whether the cells of a column of words have parts to learn from.
+ *
+ * @param inputs about how many different parts they have
+ */
+public record CellShape(Form form, long inputs) {
+  static final CellShape PLAIN = new CellShape(Form.PLAIN, 0);
+
+  /** Fewer codes are learned one by one. */
+  private static final int FEW_CODES = 20;
+
+  /** Short, with at most a few numbers. Hashes and random keys have more. */
+  private static final Pattern CODE = Pattern.compile("(?=.{1,24}$)\\D*+(\\d++\\D*+){0,3}");
+
+  /** Parts with so many combinations for each cell are drawn to tell things apart. */
+  private static final int SPARSE = 1000;
+
+  /** The mean length of items; clauses of sentences are longer. */
+  private static final int ITEM_LENGTH = 20;
+
+  /** How the cells are built. */
+  public enum Form {
+    PLAIN,
+    /** Such as wifi|pool. */
+    LIST,
+    /** Such as C85, 309_1 or B/0/P. */
+    CODE
+  }
+
+  static CellShape of(WordCounts cells) {
+    CellShape list = asList(cells);
+    return list.form == Form.LIST ? list : asCode(cells);
+  }
+
+  /** The items of lists repeat, and are fewer than their combinations. */
+  private static CellShape asList(WordCounts cells) {
+    Map<String, Long> counts = new HashMap<>();
+    long several = 0;
+    for (int i = 0; i < cells.size() && counts.size() < WordSurvey.MOST_OF_COLUMN; i++) {
+      long rows = cells.count(i);
+      Set<String> items = CellParts.items(cells.word(i));
+      items.forEach(item -> counts.merge(item, rows, Long::sum));
+      several += items.size() > 1 ? rows : 0;
+    }
+    long all = counts.values().stream().mapToLong(Long::longValue).sum();
+    counts.values().removeIf(count -> count < WordSurvey.FREQUENT);
+    long repeated = counts.values().stream().mapToLong(Long::longValue).sum();
+    long length =
+        counts.entrySet().stream()
+            .mapToLong(item -> item.getKey().length() * item.getValue())
+            .sum();
+    boolean list =
+        10 * several > cells.total()
+            && 10 * repeated >= 7 * all
+            && counts.size() < cells.size()
+            && length <= ITEM_LENGTH * repeated;
+    return list ? new CellShape(Form.LIST, counts.size()) : PLAIN;
+  }
+
+  private static CellShape asCode(WordCounts cells) {
+    List<Set<String>> runs = new ArrayList<>();
+    IntStream.range(0, 2 * CellParts.MOST_RUNS).forEach(run -> runs.add(new HashSet<>()));
+    long coded = 0;
+    long numbered = 0;
+    for (int i = 0; i < cells.size(); i++) {
+      if (CODE.matcher(cells.word(i)).matches()) {
+        List<String> numbers = CellParts.numbers(cells.word(i));
+        addRuns(CellParts.letters(cells.word(i)), runs);
+        addRuns(numbers, runs.subList(CellParts.MOST_RUNS, runs.size()));
+        coded += cells.count(i);
+        numbered += numbers.isEmpty() ? 0 : cells.count(i);
+      }
+    }
+    boolean code =
+        cells.size() > FEW_CODES
+            && 10 * coded >= 9 * cells.total()
+            && 10 * numbered >= 8 * cells.total()
+            && !areIds(runs, cells);
+    long letters = runs.stream().limit(CellParts.MOST_RUNS).mapToLong(Set::size).sum();
+    return code ? new CellShape(Form.CODE, letters + CellParts.MOST_RUNS) : PLAIN;
+  }
+
+  private static void addRuns(List<String> found, List<Set<String>> runs) {
+    IntStream.range(0, found.size()).forEach(run -> runs.get(run).add(found.get(run)));
+  }
+
+  /** One part tells the cells apart, as in INV-0017, or all do, as in a phone number. */
+  private static boolean areIds(List<Set<String>> runs, WordCounts cells) {
+    double combinations =
+        runs.stream().mapToDouble(run -> Math.max(1, run.size())).reduce(1, (a, b) -> a * b);
+    return 10L * cells.size() >= 9 * cells.total()
+        && (combinations > (double) SPARSE * cells.size()
+            || runs.stream().anyMatch(run -> 100L * run.size() >= 98L * cells.size()));
+  }
+}
