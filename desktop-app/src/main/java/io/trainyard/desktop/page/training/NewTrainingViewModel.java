@@ -136,16 +136,21 @@ final class NewTrainingViewModel {
         .map(Recommendation::choice);
   }
 
-  /** The sentence about a recommendation names its recipe and its folds. */
+  /** The sentence about a recommendation names its recipe, its trees and its folds. */
   private boolean changesTheMethod() {
     Set<String> changed = additional.changed(model.get()).keySet();
     return changed.contains(HyperparameterCatalog.RECIPE.key())
+        || changed.contains(HyperparameterCatalog.TREES.key())
         || changed.contains(HyperparameterCatalog.FOLDS.key());
   }
 
   boolean usesTabularRecipe() {
     return TabularRecipe.NAME.equals(
         additional.request(model.get()).get(HyperparameterCatalog.RECIPE.key()));
+  }
+
+  boolean growsTrees() {
+    return Boolean.TRUE.equals(additional.request(model.get()).get(HyperparameterCatalog.TREES.key()));
   }
 
   long folds() {

@@ -40,6 +40,9 @@ record TrainingForecast(
     if (form.folds() > 1) {
       steps.add(texts.get("training.will.folds", form.folds()));
     }
+    if (form.growsTrees()) {
+      steps.add(texts.get("training.will.trees"));
+    }
     form.iterationsPerEpoch()
         .filter(each -> form.epochsError().isEmpty())
         .ifPresent(

@@ -1,5 +1,6 @@
 package io.trainyard.cli.run;
 
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.run.Hyperparameters;
@@ -40,9 +41,11 @@ public record RunResultText(RunResult result) {
 
   public String size(Hyperparameters settings) {
     int folds = settings.folds();
+    boolean trees =
+ settings.trees() && result.findings().stream().noneMatch(one -> one.code().equals(FindingCode.WITHOUT_TREES.name()));
     return (folds == 1 ? "" : folds + " networks of ")
         + QuantityFormat.count(result.parameters())
-        + (settings.trees() ? " parameters with trees, " : " parameters, ")
+        + (trees ? " parameters with trees, " : " parameters, ")
         + QuantityFormat.bytes(result.modelBytes());
   }
 }

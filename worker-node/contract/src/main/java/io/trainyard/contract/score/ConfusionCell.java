@@ -12,7 +12,7 @@ import java.util.List;
 public record ConfusionCell(
     int actual, int predicted, int count, List<AssessedItem.Place> examples) {
   /** With more classes, an assessment has no cells: nobody could read their matrix. */
-  public static final int MAX_CLASSES = 30;
+  public static final int MAX_CLASSES = 100;
 
   public ConfusionCell {
     examples = List.copyOf(examples);

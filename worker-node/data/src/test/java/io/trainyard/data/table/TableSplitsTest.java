@@ -44,6 +44,12 @@ class TableSplitsTest extends TableSplitsFixture {
     assertThat(result.rows(Split.VALIDATION)).hasSize(50).filteredOn(i -> i % 10 == 0).hasSize(5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"seed=3, true", "testShare=0.2, false", "split=time, false"})
+  void foldsMayLearnOnlyTestRowsThatNobodyAskedFor(String option, boolean drawn) throws IOException {
+    assertThat(read(days(i -> i), option).table().arrangement().splits().testDrawn()).isEqualTo(drawn);
+  }
+
   @Test
   void givesValidationAndTestTheirShareOfEachRangeOfNumbers() throws IOException {
     Result result = read(table("a,b,c,y", 720, i -> measured(i) + "," + i * 1.5), "predict=number");

@@ -64,12 +64,14 @@ public sealed interface TrainingOutcome {
       trees = trees.isEmpty() ? Collections.nCopies(networks.size(), AddedTrees.NONE) : trees;
     }
 
-    /** The same networks with trees, and the results of both together. */
+    /** The same networks with trees that grew in so many seconds, and the results of both. */
     Finished withTrees(
         List<AddedTrees> added,
         Optional<EvaluationResult> validated,
         EvaluationResult tested,
-        List<HeldOutAnswer> answers) {
+        List<HeldOutAnswer> answers,
+ double seconds) {
+ PhaseTimes was = phaseTimes;
       return new Finished(
           networks,
           epochs,
@@ -82,7 +84,7 @@ public sealed interface TrainingOutcome {
           imagesPerSecond,
           hyperparameters,
           workers,
-          phaseTimes,
+          new PhaseTimes(was.load(), was.train() + seconds, was.validate(), was.test(), was.save()),
           answers,
           added);
     }

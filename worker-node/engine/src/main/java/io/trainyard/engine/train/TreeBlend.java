@@ -36,7 +36,8 @@ public record TreeBlend(
     Runnable step) {
   private static final int BATCH = 128;
 
-  public TrainingOutcome.Finished finish() throws IOException {
+  /** Takes the seconds in which the trees grew. */
+  public TrainingOutcome.Finished finish(double seconds) throws IOException {
     List<MemberAnswers> unlearned = new ArrayList<>();
     for (Split split : Split.values()) {
       if (!job.isApart(split)) {
@@ -54,7 +55,7 @@ public record TreeBlend(
         IntStream.range(0, folds()).mapToObj(fold -> chosen(fold, choices.get(fold))).toList(),
         pooled.isEmpty() ? Optional.empty() : Optional.of(target().evaluate(pooled)),
         test,
-        all);
+        all, seconds);
   }
 
   private List<MemberAnswers> answerAgain(Split split) throws IOException {

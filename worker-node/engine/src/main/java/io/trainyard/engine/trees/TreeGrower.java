@@ -23,7 +23,7 @@ public record TreeGrower(int inputs, Target target, int folds, boolean balanced)
    */
   public Optional<Trees> grow(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
       throws IOException {
-    TreeRows rows = TreeRows.of(items, inputs, target, stopped).orElse(null);
+    TreeRows rows = TreeRows.of(items, inputs, target, folds, stopped).orElse(null);
     if (rows == null) {
       return Optional.empty();
     }

@@ -18,9 +18,6 @@ import java.util.stream.IntStream;
  * the means of the categories. Stored splits are interleaved, so the first items are a fair sample.
  */
 final class TreeRows {
-  /** 32 MB. */
-  static final int MOST_CELLS = 8_000_000;
-
   private static final int MOST_ROWS = 500_000;
   private static final int MOST_MEANS_OF_CATEGORY = 8;
   private static final int BATCH_NUMBERS = 100_000;
@@ -39,26 +36,26 @@ final class TreeRows {
   private final float[][] sorted;
   private int filled;
 
-  private TreeRows(int inputs, int outputs, InputSurvey survey, long items) {
+  private TreeRows(int inputs, int outputs, InputSurvey survey, long items, int folds) {
     this.inputs = inputs;
     this.outputs = outputs;
     this.plain = survey.plainInputs();
     this.width = plain.length + survey.categories().size() * meansOfCategory();
-    this.rows = (int) Math.min(items, MOST_CELLS / (width + outputs));
+    this.rows = (int) Math.min(items, Math.max(1, TreeSettings.mostCells(outputs, folds) / (width + outputs)));
     this.cells = new float[rows * width];
     this.wanted = new float[rows * outputs];
     this.sorted = new float[width][0];
   }
 
   /** Empty if stopped. */
-  static Optional<TreeRows> of(SplitData split, int inputs, Target target, BooleanSupplier stopped)
+  static Optional<TreeRows> of(SplitData split, int inputs, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
     InputSurvey survey = new InputSurvey(inputs);
     long items = Math.min(MOST_ROWS, split.items());
     if (!read(split, inputs, items, survey::add, stopped)) {
       return Optional.empty();
     }
-    TreeRows matrix = new TreeRows(inputs, target.outputs(), survey, items);
+    TreeRows matrix = new TreeRows(inputs, target.outputs(), survey, items, folds);
     if (!read(split, inputs, matrix.rows, matrix.filler(target), stopped)) {
       return Optional.empty();
     }
@@ -94,17 +91,31 @@ final class TreeRows {
     };
   }
 
-  /** The share of one of two classes says all. */
+  /** The share of one of two classes says all; many classes share the bits of their numbers. */
   private int meansOfCategory() {
-    return outputs == 2 ? 1 : Math.min(outputs, MOST_MEANS_OF_CATEGORY);
+    if (outputs > MOST_MEANS_OF_CATEGORY) {
+      return Integer.SIZE - Integer.numberOfLeadingZeros(outputs - 1);
+    }
+    return outputs == 2 ? 1 : outputs;
+  }
+
+  /** What one mean of a category averages, for each row. */
+  private double[] averaged(int mean) {
+    double[] values = new double[rows];
+    for (int i = 0; i < wanted.length; i++) {
+      int output = i % outputs;
+      boolean counts = outputs > MOST_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
+      values[i / outputs] += counts ? wanted[i] : 0;
+    }
+    return values;
   }
 
   private void addMeans(InputSurvey.Category category, InputSurvey survey) {
     int[] values = survey.valuesOf(category, rows);
-    for (int output = 0; output < meansOfCategory(); output++) {
+    for (int number = 0; number < meansOfCategory(); number++) {
       CategoryMeans mean =
           new CategoryMeans(
-              category.first(), category.end() - category.first(), values, wanted(output));
+              category.first(), category.end() - category.first(), values, averaged(number));
       for (int row = 0; row < rows; row++) {
         cells[row * width + plain.length + means.size()] = mean.ofRow(row);
       }
@@ -127,10 +138,6 @@ final class TreeRows {
   /** The right outputs, row by row. */
   float[] wanted() {
     return wanted;
-  }
-
-  double[] wanted(int output) {
-    return IntStream.range(0, rows).mapToDouble(row -> wanted[row * outputs + output]).toArray();
   }
 
   List<CategoryMeans> means() {

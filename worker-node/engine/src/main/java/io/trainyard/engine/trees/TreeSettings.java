@@ -23,6 +23,18 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
   /** 4 MB for each kind. */
   private static final int MOST_NUMBERS = 1_000_000;
 
+  /** For the histograms of one job, outside the heap. */
+  private static final long HISTOGRAM_BYTES = 128 << 20;
+
+  /** XGBoost holds those of up to 256 nodes and their children at a time, beside its cache. */
+  private static final int NODES_AT_ONCE = 512;
+
+  /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
+  static int mostCells(int outputs, int folds) {
+    double affordable = 4 * MOST_WORK / folds / outputs / (FEWEST_ROUNDS + FOREST_TREES);
+    return (int) Math.min(8_000_000, affordable);
+  }
+
   int trees(TreeKind kind) {
     double affordable = MOST_WORK / folds / rows / width / outputs;
     return switch (kind) {
@@ -46,13 +58,23 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
     settings.put("nthread", 1);
     settings.put("seed", seed & Integer.MAX_VALUE);
     settings.put("base_score", 0);
-    settings.put("max_bin", rows < 2000 ? 64 : 256);
     int ofLeaf = 1 + outputs + Trees.BRANCH_LENGTH;
-    settings.put("max_leaves", Math.max(8, MOST_NUMBERS / folds / trees(kind) / ofLeaf));
+    long leaves = MOST_NUMBERS / folds / trees(kind) / ofLeaf;
+    long nodes = HISTOGRAM_BYTES / (2L * Double.BYTES * width * outputs * bins(kind));
+    settings.put("max_bin", bins(kind));
+    settings.put("max_cached_hist_node", NODES_AT_ONCE);
+    settings.put(
+        "max_leaves", Math.max(8, nodes < 2 * NODES_AT_ONCE ? Math.min(leaves, nodes / 2) : leaves));
     if (outputs > 1) {
       settings.put("multi_strategy", "multi_output_tree");
     }
     return settings;
+  }
+
+  /** Wide tables and many classes get coarser histograms. */
+  private int bins(TreeKind kind) {
+    int wanted = kind == TreeKind.BOOSTED && rows >= 2000 ? 256 : 64;
+    return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
   }
 
   private Map<String, Object> boosted() {

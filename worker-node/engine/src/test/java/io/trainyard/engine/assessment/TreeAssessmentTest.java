@@ -106,6 +106,23 @@ class TreeAssessmentTest {
   }
 
   @Test
+  void rareValuesTellAllOfManyClassesApart() throws IOException {
+    List<InputColumn> codes =
+        IntStream.range(0, 40).mapToObj(code -> SampleTraining.number("is" + code)).toList();
+    SampleTraining.Items oneHot =
+        (numbers, random) -> {
+          int code = random.nextInt(numbers.length);
+          Arrays.fill(numbers, 0);
+          numbers[code] = 1;
+          return code % 20;
+        };
+    SampleTraining sample = SampleTraining.table(codes, 20, oneHot).with(Map.of("trees", true));
+
+    assertThat(sample.learning(1, 0.001).sizes(600, 100).assess().members().get(2).value())
+        .isGreaterThan(0.95);
+  }
+
+  @Test
   void theModelFileDoesNotDependOnTheThreads() throws IOException {
     assertThat(fileOn(5)).isEqualTo(fileOn(1));
   }

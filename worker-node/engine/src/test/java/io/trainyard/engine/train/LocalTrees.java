@@ -17,6 +17,6 @@ public final class LocalTrees {
     List<Trees> trees = learner.learn(jobs, () -> false).orElseThrow();
     var grown =
         IntStream.range(0, jobs.size()).boxed().collect(Collectors.toMap(jobs::get, trees::get));
-    return new TreeBlend(job, networks, grown, () -> {}).finish();
+    return new TreeBlend(job, networks, grown, () -> {}).finish(0);
   }
 }

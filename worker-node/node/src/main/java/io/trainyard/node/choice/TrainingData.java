@@ -74,10 +74,15 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
 
   /** Records what older workers cannot train. Other runs stay as released versions store them. */
   public RunSpec noteIn(RunSpec spec) {
+    return noteIn(spec, false);
+  }
+
+  /** The same for the common settings of a search, whose trials may have other folds. */
+  public RunSpec noteIn(RunSpec spec, boolean variesFolds) {
     Preparation preparation = manifest.preparation();
     boolean derived =
         (preparation != null && preparation.derivesInputs())
-            || (manifest.testDrawn() != null && spec.hyperparameters().folds() > 1);
+            || (manifest.testDrawn() != null && (variesFolds || spec.hyperparameters().folds() > 1));
     return spec.withPredict(view.numberLabel() == null ? null : LabelKind.NUMBER)
         .withNewerDataset(derived ? true : null);
   }

@@ -28,6 +28,11 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
   /** Loading the data, and testing, assessing and storing the model. */
   private static final int OTHER_SECONDS = 10;
 
+  /** Rows times columns times classes for which one thread grows all trees in a second. */
+  private static final double TREE_CELLS = 1e5;
+
+  private static final double MOST_TREE_SECONDS = 60;
+
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
     for (ModelDefaultsView one : models) {
@@ -48,7 +53,14 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
             * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
     double shared = encoding / threads.all() + learning / speedUp(threads, settings.folds());
-    return OTHER_SECONDS + Math.round(shared / OPERATIONS);
+    return OTHER_SECONDS + Math.round(shared / OPERATIONS + treeSeconds(settings, threads));
+  }
+
+  /** Each fold has two jobs, and its boosted trees take longest. */
+  private double treeSeconds(Hyperparameters settings, ClusterThreads threads) {
+    double cells = items(settings) * data.kind().columns().size() * data.view().classes();
+    double alone = settings.trees() ? Math.min(MOST_TREE_SECONDS, cells / TREE_CELLS) : 0;
+    return alone / Math.min(threads.all(), settings.folds());
   }
 
   /** Folds learn side by side on any computer; one network uses the threads of one computer. */
@@ -61,7 +73,7 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
   private double items(Hyperparameters settings) {
     DatasetView view = data.view();
     return settings.folds() > 1
-        ? (settings.folds() - 1.0) * (view.trainingItems() + view.validationItems())
+        ? (settings.folds() - 1.0) * (data.manifest().testDrawn() == null ? view.items() - view.testItems() : view.items())
         : view.trainingItems();
   }
 

@@ -43,10 +43,9 @@ public final class TreeJobs implements SharedJobs {
     return grown;
   }
 
-  /** A helper without the library leaves the jobs to the others. */
   @Override
   public boolean contains(String job) {
-    return jobs.containsKey(job) && XgBoost.whyUnavailable().isEmpty();
+    return jobs.containsKey(job);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -124,7 +125,8 @@ public final class SearchService implements Searches {
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
     RunSpec complete =
         settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
-    RunSpec single = dataset.map(known -> known.noteIn(complete)).orElse(complete);
+    boolean variesFolds = request.space().containsKey(HyperparameterCatalog.FOLDS.key());
+    RunSpec single = dataset.map(known -> known.noteIn(complete, variesFolds)).orElse(complete);
     SearchSpec spec = request.toSpec(single, dataset.map(known -> known.view().id()).orElse(null));
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < spec.runs()) {

@@ -28,6 +28,7 @@ final class AttemptTrees implements JobOwner.Listener {
   private final TrainingControl control;
   private final Set<String> workers = new TreeSet<>();
   private Map<TreeLearner.Job, Trees> grown = Map.of();
+  private double seconds;
   private boolean stopped;
 
   AttemptTrees(TrainingJob job, JobBoard board, RunReporter reporter, TrainingControl control) {
@@ -53,7 +54,7 @@ final class AttemptTrees implements JobOwner.Listener {
     long start = System.nanoTime();
     try (TreeJobs jobs = new TreeJobs(board, step -> new TreeLearner(job), System::nanoTime)) {
       grown = jobs.finish(this);
-      double seconds = (System.nanoTime() - start) / 1e9;
+      seconds = (System.nanoTime() - start) / 1e9;
       reporter.info(
           String.format(
               Locale.ROOT, "%s grew the trees in %.1f s", String.join(", ", workers), seconds));
@@ -68,7 +69,7 @@ final class AttemptTrees implements JobOwner.Listener {
     }
     return grown.isEmpty()
         ? networks
-        : new TreeBlend(job, networks, grown, () -> ModelAssessor.step(control)).finish();
+        : new TreeBlend(job, networks, grown, () -> ModelAssessor.step(control)).finish(seconds);
   }
 
   @Override

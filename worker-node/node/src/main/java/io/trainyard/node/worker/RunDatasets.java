@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemShape;
@@ -67,7 +68,7 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
           step -> new FoldLearner(job(run, step), resources.workerId(), System::nanoTime);
       kinds.add(help(run, board.ofFolds(), own -> new FoldHelp(own, loader, System::nanoTime)));
     }
-    if (run.spec().hyperparameters().trees()) {
+    if (run.spec().hyperparameters().trees() && XgBoost.whyUnavailable().isEmpty()) {
       Function<Runnable, TreeLearner> loader = step -> new TreeLearner(job(run, step));
       kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
     }

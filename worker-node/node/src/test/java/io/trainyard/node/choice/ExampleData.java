@@ -1,5 +1,7 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
@@ -45,13 +47,15 @@ final class ExampleData {
 
   /** A table with a column of texts for each flag, which says whether they are in English. */
   static TrainingData table(long items, Boolean... english) {
+    List<InputColumn> numbers =
+        Stream.of("a", "b").<InputColumn>map(name -> new InputColumn.NumberInput(name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1")).toList();
     List<TextColumn> texts =
         Stream.of(english).map(is -> new TextColumn("text", "Good.", is, 200, 80)).toList();
     return of(
         DatasetManifest.TABULAR_CLASSIFICATION,
         items,
         List.of(2),
-        new TablePreparation(List.of(), List.of(), true, "class", ",", texts));
+        new TablePreparation(numbers, List.of("a", "b"), true, "class", ",", texts));
   }
 
   private static TrainingData of(

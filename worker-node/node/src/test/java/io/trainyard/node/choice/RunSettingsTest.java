@@ -77,6 +77,18 @@ class RunSettingsTest {
   }
 
   @Test
+  void onlyTablesWithoutAModelTypeGetTrees() {
+    TrainingData table = ExampleData.table(20_000);
+
+    assertThat(chosen(table).hyperparameters().trees()).isTrue();
+    assertThat(run(null, table, Map.of("trees", false)).hyperparameters().trees()).isFalse();
+    assertThat(run(ModelType.MLP, table, Map.of()).hyperparameters().trees()).isFalse();
+    assertThat(chosen(PHOTOS).hyperparameters().trees()).isFalse();
+    assertThatThrownBy(() -> run(ModelType.MLP, PHOTOS, Map.of("trees", true)))
+        .hasMessageContaining("Trees need a table without texts");
+  }
+
+  @Test
   void smallTablesAndEncodedItemsGetFiveFolds() {
     assertThat(reason(chosen(ExampleData.table(100))))
         .endsWith("It trains 5 folds and averages them, because the dataset is small.");
