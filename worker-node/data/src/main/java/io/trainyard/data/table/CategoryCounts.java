@@ -29,6 +29,11 @@ final class CategoryCounts {
     this.parts = new PartCounts(form == Form.LIST);
   }
 
+  /** About the most inputs that it has without further words. */
+  int usualInputs() {
+    return Math.min(counts.length, CategoryValues.USUAL) * (form == Form.PLAIN ? 1 : 2);
+  }
+
   /** Whether it may want more than the usual number of inputs. */
   boolean isLarge() {
     return counts.length > CategoryValues.USUAL;

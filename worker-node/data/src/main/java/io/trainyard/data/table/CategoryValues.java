@@ -30,11 +30,15 @@ record CategoryValues(int most, int mostIfAll) {
    * Shares the room among columns.
    *
    * @param large the number of categories with more than the usual number of words
+   * @param taken the inputs of all columns without further words
    */
-  static CategoryValues of(long rows, long large) {
+  static CategoryValues of(long rows, long large, long taken) {
     long further = Math.min(FURTHER_INPUTS, FURTHER_NUMBERS / Math.max(1, rows));
-    int share = (int) (further / Math.max(1, large));
-    return new CategoryValues(USUAL + share, USUAL + ROOM_FOR_ALL * share);
+    // Folds are worth more than words. They end at 25 million numbers, with those of a test table.
+    long left = rows > 12_000 ? Long.MAX_VALUE : 20_000_000 / Math.max(1, rows) - taken;
+    long share = further / Math.max(1, large);
+    long ifAll = Math.min(ROOM_FOR_ALL * share, Math.max(0, left) / Math.max(1, large));
+    return new CategoryValues(USUAL + (int) Math.min(share, ifAll), USUAL + (int) ifAll);
   }
 
   /** How many of the frequent words get an input. */

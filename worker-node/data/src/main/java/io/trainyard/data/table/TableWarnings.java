@@ -80,8 +80,13 @@ final class TableWarnings {
       warnings.add(note.sentence(input.name(), survey.different(), input.words().size()));
     }
     if (!input.parts().isEmpty()) {
-      warnings.add(
-          ImportNote.READ_AS_PARTS.sentence(input.name(), Words.printable(input.values().get(0))));
+      List<String> codes = column.words().names();
+      String example =
+          codes.stream()
+              .filter(code -> !code.matches("\\d+|\\D+"))
+              .findFirst()
+              .orElse(codes.get(0));
+      warnings.add(ImportNote.READ_AS_PARTS.sentence(input.name(), Words.printable(example)));
     }
   }
 

@@ -61,7 +61,8 @@ final class TrainingStatistics {
     }
     long large =
         Arrays.stream(words).filter(counted -> counted != null && counted.isLarge()).count();
-    this.categories = CategoryValues.of(allRows, large);
+    long taken = Arrays.stream(words).mapToLong(one -> one == null ? 2 : one.usualInputs()).sum();
+    this.categories = CategoryValues.of(allRows, large, taken);
   }
 
   /**

@@ -129,7 +129,7 @@ class SavedTablesTest {
     String header = "survived,pclass,name,sex,age,sibsp,parch,ticket,fare,cabin,embarked\n";
     String row =
         "{0/1/0},{1..3},\"Family{1..}, {Mr/Mrs}. Given\",{male/female},{19/33/4.5//61/27/48},{0..4},"
-            + "{0..2},{/ZK //B.T. }{10000..10900},{5..90}.{10..99},{///D}{100..300},"
+            + "{0..2},{/ZK //B.T. }{10000..10900},{5..90}.{10..99},{///D////C}{100..300},"
             + "{S/C/S/Q/S/S/C/S/S/S/}";
     // Only the cabins on a deck stay: most passengers have none.
     String passengers = rows(row, 891).replaceAll(",\\d{3},", ",,");

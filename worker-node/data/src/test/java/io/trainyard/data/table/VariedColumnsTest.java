@@ -7,13 +7,17 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -98,7 +102,7 @@ class VariedColumnsTest {
         List.of(
             row -> row % 9 == 0 ? "NA" : list("|"),
             row -> row == 7 ? "" : (300 + row / 15) + "_" + (1 + row % 15),
-            row -> row % 2 == 0 ? "" : "\u00C4\u00DF" + random.nextInt(90));
+            row -> row % 2 == 0 ? "" : "\u00C4\u00DF".substring(row % 4 / 2) + random.nextInt(90));
     for (IntFunction<String> kind : kinds) {
       List<String> cells = IntStream.range(0, 150).mapToObj(kind).toList();
       try (ParsedDataset table = new TableFixture(folder).read(text("cell", 150, cells::get))) {
@@ -119,6 +123,8 @@ class VariedColumnsTest {
         "invoice > INV-%2$d-%1$d > 1200 > It has 1200 different texts in 1200 rows.",
         "phone > %3$d-%4$d-%2$d%3$d > 300 > It has 300 different texts in 300 rows.",
         "order_id > %2$d_%3$d_%4$d > 300 > It has 300 different texts in 300 rows.",
+        "file > %6$s_%7$03d.jpg > 300 > It has 300 different texts in 300 rows.",
+        "ref > R%5$04d > 1600 > It has 1201 different texts in 1600 rows.",
         "blob > %1$0600dx > 50 > It has cells of more than 500 characters.",
         "key > %5$d > 2400 > It has ids, more than 1000 different ones.",
       })
@@ -134,10 +140,69 @@ class VariedColumnsTest {
                     20 + row % 3,
                     100 + random.nextInt(900),
                     100 + random.nextInt(900),
-                    row * 7 % 1201));
+                    row * 7 % 1201,
+                    row % 2 == 0 ? "cat" : "dog",
+                    row / 2));
 
     assertThat(TableFixture.column(table, name).use()).isEqualTo(ColumnUse.LEFT_OUT);
     assertThat(TableFixture.column(table, name).reason()).isEqualTo(reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%1$s_%3$03d", "A%3$d-%2$d", "%4$s|%1$s"})
+  void aPartThatGivesTheLabelAwayHasAWarning(String format) throws IOException {
+    String text =
+        IntStream.range(0, 200)
+            .mapToObj(
+                row ->
+                    format.formatted(row % 2 == 0 ? "cat" : "dog", row % 2, row / 2, list("|"))
+                        + "\t"
+                        + size(row)
+                        + "\tc"
+                        + row % 2)
+            .collect(Collectors.joining("\n", "tag\tsize\tclass\n", "\n"));
+
+    try (ParsedDataset table = new TableFixture(folder).read(text)) {
+      assertThat(table.warnings())
+          .anyMatch(note -> note.startsWith("Column tag alone gives the label away"));
+    }
+  }
+
+  @Test
+  void wordsGiveWayToFolds() throws IOException {
+    String text =
+        IntStream.range(0, 10_000)
+            .mapToObj(
+                row ->
+                    "Town %d,Shop %d,Team %d,c%d"
+                        .formatted(row % 1500, row % 1501, row % 1502, random.nextInt(2)))
+            .collect(Collectors.joining("\n", "town,shop,team,class\n", "\n"));
+
+    try (ParsedDataset table = new TableFixture(folder).read(text)) {
+      assertThat(table.features().size()).isBetween(1500, 2500);
+    }
+  }
+
+  @Test
+  void oneLongCellDoesNotWidenEveryStagedRow() throws IOException {
+    String text = text("extras", 2000, row -> row == 9 ? "tv|".repeat(160) : list("|"));
+    TableFixture tables = new TableFixture(folder);
+    StagingLimits limits = new StagingLimits(2000 * 700, () -> {});
+    UploadOptions none = UploadOptions.of(Map.of());
+
+    try (ParsedDataset table =
+        TableDatasetReader.read(
+            tables.file("t.csv", text), Optional.empty(), none, folder, limits, HoldOut.of(none))) {
+      assertThat(category(table).parts()).hasSize(EXTRAS.size());
+    }
+  }
+
+  @Test
+  void theExampleOfACodeHasParts() throws IOException {
+    assertThat(
+            read("ticket", 200, row -> row < 9 ? "1601" : "ABC".charAt(row % 3) + " " + row / 4)
+                .warnings())
+        .anyMatch(note -> note.matches("Column ticket has codes such as [ABC] \\d+;.*"));
   }
 
   @Test

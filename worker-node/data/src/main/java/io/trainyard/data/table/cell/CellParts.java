@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Takes lists and codes apart. ONNX exports do the same with patterns. */
 public final class CellParts {
@@ -84,6 +85,13 @@ public final class CellParts {
   public static double number(List<String> numbers, int position) {
     boolean usable = position < numbers.size() && numbers.get(position).length() <= MOST_DIGITS;
     return usable ? Integer.parseInt(numbers.get(position)) : Double.NaN;
+  }
+
+  /** The items of a list, or the letters and then the numbers of a code. */
+  public static List<String> all(String cell, boolean list) {
+    return list
+        ? List.copyOf(items(cell))
+        : Stream.of(letters(cell), numbers(cell)).flatMap(List::stream).toList();
   }
 
   /** All parts that would be 1 for a list or a code. */

@@ -21,8 +21,9 @@ public record CellShape(Form form, long inputs) {
   /** Fewer codes are learned one by one. */
   private static final int FEW_CODES = 20;
 
-  /** Short, with at most a few numbers. Hashes and random keys have more. */
-  private static final Pattern CODE = Pattern.compile("(?=.{1,24}$)\\D*+(\\d++\\D*+){0,3}");
+  /** Short, with at most a few numbers. Hashes have more; file names have an ending. */
+  private static final Pattern CODE =
+      Pattern.compile("(?=.{1,24}$)(?!.*\\.\\p{Alpha}\\w{1,6}$)\\D*+(\\d++\\D*+){0,3}");
 
   /** Parts with so many combinations for each cell are drawn to tell things apart. */
   private static final int SPARSE = 1000;
@@ -100,8 +101,10 @@ public record CellShape(Form form, long inputs) {
   private static boolean areIds(List<Set<String>> runs, WordCounts cells) {
     double combinations =
         runs.stream().mapToDouble(run -> Math.max(1, run.size())).reduce(1, (a, b) -> a * b);
+    boolean counter = runs.stream().anyMatch(run -> 100L * run.size() >= 98L * cells.size());
+    // A counter that repeats at times has one prefix, unlike postal codes and cabins.
     return 10L * cells.size() >= 9 * cells.total()
-        && (combinations > (double) SPARSE * cells.size()
-            || runs.stream().anyMatch(run -> 100L * run.size() >= 98L * cells.size()));
+        ? counter || combinations > (double) SPARSE * cells.size()
+        : counter && runs.get(0).size() == 1 && 3L * cells.size() > cells.total();
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param frequent the most frequent texts
  * @param different how many there are; there are more unless it is complete
  * @param repeats whether most rows share their text with several others
- * @param longest the length of the longest text
+ * @param longest the length of the longest text, but at most four times the mean
  */
 public record WordSurvey(
     WordCounts frequent,
@@ -46,12 +46,14 @@ public record WordSurvey(
         all.only(IntStream.range(0, all.size()).filter(i -> !isGap(all.word(i))).toArray());
     long rows = texts.total() + uncounted;
     long repeated = indexes(texts).mapToLong(texts::count).filter(n -> n >= FREQUENT).sum();
+    long length = indexes(texts).mapToLong(i -> texts.word(i).length() * texts.count(i)).sum();
+    int most = indexes(texts).map(i -> texts.word(i).length()).max().orElse(0);
     return new WordSurvey(
         mostFrequent(texts),
         texts.size(),
         uncounted == 0,
         rows > 0 && 2 * repeated >= rows && 2L * texts.size() <= rows,
-        indexes(texts).map(i -> texts.word(i).length()).max().orElse(0),
+        (int) Math.min(most, 4 * length / Math.max(1, texts.total())),
         CellShape.of(texts));
   }
 

@@ -8,7 +8,9 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.split.Groups;
+import io.trainyard.data.table.cell.CellParts;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.table.column.CellShape.Form;
 import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
@@ -33,6 +35,7 @@ final class GivenAwayLabel {
   private static final int MIN_EXPECTED = 10;
 
   private static final int MAX_WARNINGS = 3;
+  private static final int MAX_PARTS = 30;
 
   private final RowSample sample;
   private final boolean number;
@@ -64,7 +67,7 @@ final class GivenAwayLabel {
     int[] found =
         IntStream.range(0, inputs.size())
             .filter(input -> !CodeDetection.namesPlacesOrProducts(inputs.get(input)))
-            .filter(input -> givesAway(sample.inputs()[input], inputs.get(input).syntax() != null))
+            .filter(input -> givesAway(inputs.get(input), sample.inputs()[input]))
             .toArray();
     if (found.length == 0) {
       return ofSeveral(table, inputs).stream().toList();
@@ -93,6 +96,25 @@ final class GivenAwayLabel {
             found.stream()
                 .map(column -> TableScan.inCommand(column) + "=left-out")
                 .collect(joining(" --column "))));
+  }
+
+  /** Also tests the runs of a code by their place, and the items of the most frequent lists. */
+  private boolean givesAway(TableColumn column, double[] values) {
+    List<String> words = column.form() == Form.PLAIN ? List.of() : column.words().names();
+    boolean list = column.form() == Form.LIST;
+    List<List<String>> parts = words.stream().map(word -> CellParts.all(word, list)).toList();
+    List<String> items = parts.stream().flatMap(List::stream).distinct().limit(MAX_PARTS).toList();
+    boolean found = givesAway(values, column.syntax() != null);
+    for (int i = 0; i < items.size() && !found; i++) {
+      double[] part = new double[values.length];
+      for (int row = 0; row < part.length; row++) {
+        List<String> has = values[row] >= 0 ? parts.get((int) values[row]) : List.of();
+        int place = list ? has.indexOf(items.get(i)) : i;
+        part[row] = place >= 0 && place < has.size() ? has.get(place).hashCode() : Double.NaN;
+      }
+      found = givesAway(part, false);
+    }
+    return found;
   }
 
   private boolean givesAway(double[] values, boolean ordered) {
