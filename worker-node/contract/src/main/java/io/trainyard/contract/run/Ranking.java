@@ -74,6 +74,11 @@ public record Ranking(List<Place> places) {
         .orElse(1.0);
   }
 
+  /** Whether the places rest on the test items alone, given the result of one of the runs. */
+  public boolean restsOnTest(RunResult result) {
+    return ofTest(result, 1).filter(test -> test.items() == best().estimate().items()).isPresent();
+  }
+
   public Place best() {
     return places.get(0);
   }

@@ -68,7 +68,9 @@ record FinalRuns(RunRegistry registry, Search search) {
                                 ranking,
                                 winner.id(),
                                 usual.id(),
-                                tested(winner).isBetterThan(tested(usual)))));
+                                tested(winner).isBetterThan(tested(usual))
+                                    && !ranking.restsOnTest(
+                                        Objects.requireNonNull(winner.result())))));
   }
 
   private static Score tested(Run run) {

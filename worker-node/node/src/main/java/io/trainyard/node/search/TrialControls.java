@@ -71,8 +71,11 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
     if (active.isEmpty() && starts.isEmpty()) {
       return List.of(end(last));
     }
+    List<ActiveTrial> paused =
+        active.stream().filter(one -> one.run().phase() instanceof RunPhase.Paused).toList();
     return switch (search.phase()) {
-      case RUNNING, FINISHING -> starts;
+      case RUNNING, FINISHING ->
+          starts.isEmpty() && isTimeUsedUp() ? requests(paused, TrialControls::finish) : starts;
       case PAUSED -> requests(active, TrialControls::pause);
       case CANCELLED -> requests(active, TrialControls::cancel);
     };

@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,8 @@ class SearchFinalTest {
           Clock.systemUTC());
 
   private String model = "auto";
+  private @Nullable Integer minutes;
+  private Instant now = Instant.EPOCH;
 
   SearchFinalTest() {
     datasets.kind = DatasetManifest.TABULAR_CLASSIFICATION;
@@ -141,6 +144,33 @@ class SearchFinalTest {
   }
 
   @Test
+  void theTestItemsDoNotConfirmALeadThatWasMeasuredOnThem() {
+    List<String> runs = afterTrials(Map.of()).finalRunIds();
+    succeed(runs.get(0), 0.81, 200);
+    succeed(runs.get(1), 0.8, 200);
+
+    step();
+
+    assertThat(conclusion().useRunId()).isEqualTo(runs.get(1));
+  }
+
+  @Test
+  void aFinalRunThatTheUserHasPausedIsCancelledOnceTheTimeIsUp() {
+    minutes = 5;
+    List<String> runs = afterTrials(Map.of()).finalRunIds();
+    journal.scenario.then(new JournalEvent.PauseRequested(runs.get(0), null));
+    step();
+    assertThat(journal.scenario.run(runs.get(0)).state()).isEqualTo(RunState.PAUSED);
+
+    now = Instant.parse("2100-01-01T00:00:00Z");
+    step();
+
+    assertThat(journal.scenario.run(runs.get(0)).state()).isEqualTo(RunState.CANCELLED);
+    succeed(runs.get(1), 0.8, 1300);
+    assertThat(step().state()).isEqualTo(SearchState.FINISHED);
+  }
+
+  @Test
   void theFinalPausesResumesAndIsCancelledWithItsSearch() {
     afterTrials(Map.of());
 
@@ -179,7 +209,7 @@ class SearchFinalTest {
         new TaskRequest(null, null, null, null, null, null, "cars", null, null, given);
     searches.submit(
         new SearchRequest(
-            model, Map.of("learningRate", "0.01,0.02"), null, null, SearchMethod.GRID, run),
+            model, Map.of("learningRate", "0.01,0.02"), null, minutes, SearchMethod.GRID, run),
         null);
     succeed(step().trials().get(0).runId(), 0.7, 200);
     succeed(step().trials().get(1).runId(), 0.75, 200);
@@ -188,8 +218,7 @@ class SearchFinalTest {
 
   private SearchView step() {
     SearchPlan.Capacity free = new SearchPlan.Capacity(() -> 1, () -> 1, List.of());
-    SearchPlan.events(journal.registry(), Instant.EPOCH, free, id -> false)
-        .forEach(journal.scenario::then);
+    SearchPlan.events(journal.registry(), now, free, id -> false).forEach(journal.scenario::then);
     return searches.find("cars");
   }
 
