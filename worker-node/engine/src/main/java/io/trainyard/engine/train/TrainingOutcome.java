@@ -70,8 +70,8 @@ public sealed interface TrainingOutcome {
         Optional<EvaluationResult> validated,
         EvaluationResult tested,
         List<HeldOutAnswer> answers,
- double seconds) {
- PhaseTimes was = phaseTimes;
+        double seconds) {
+      PhaseTimes times = phaseTimes;
       return new Finished(
           networks,
           epochs,
@@ -84,7 +84,8 @@ public sealed interface TrainingOutcome {
           imagesPerSecond,
           hyperparameters,
           workers,
-          new PhaseTimes(was.load(), was.train() + seconds, was.validate(), was.test(), was.save()),
+          new PhaseTimes(
+              times.load(), times.train() + seconds, times.validate(), times.test(), times.save()),
           answers,
           added);
     }
