@@ -8,6 +8,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** How the window shows the datasets of one kind of data. Its models have {@link ModelItems}. */
 public interface KindView {
@@ -16,17 +17,27 @@ public interface KindView {
    *
    * @param shape as in the manifest
    */
-  String describeItem(Translations texts, List<Integer> shape, int textColumns);
+  default String describeItem(Translations texts, List<Integer> shape, int textColumns) {
+    return shape.stream().limit(2).map(String::valueOf).collect(Collectors.joining(" × "));
+  }
 
   /** Loads some items to show. Blocks. */
-  SampleList samples(DatasetsClient client, DatasetView dataset);
+  default SampleList samples(DatasetsClient client, DatasetView dataset) {
+    return client.samples(dataset.id());
+  }
 
   /** Empty for an item of another kind, and for one that is shown as a row of cells. */
-  Optional<ItemDrawing> drawing(ItemSample item);
+  default Optional<ItemDrawing> drawing(ItemSample item) {
+    return Optional.empty();
+  }
 
   /** Whether the settings that vary the training items apply. */
-  boolean offersAugmentation();
+  default boolean offersAugmentation() {
+    return false;
+  }
 
   /** Whether an encoder with this input can read the items of the dataset. */
-  boolean suits(Encoder.Input input, DatasetView dataset);
+  default boolean suits(Encoder.Input input, DatasetView dataset) {
+    return false;
+  }
 }

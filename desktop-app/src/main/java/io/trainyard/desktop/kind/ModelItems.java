@@ -11,10 +11,14 @@ public interface ModelItems {
   String hintKey();
 
   /** What the user's data calls the label, such as "survived"; empty if it has no name there. */
-  Optional<String> labelName();
+  default Optional<String> labelName() {
+    return Optional.empty();
+  }
 
   /** Whether one item can be given to both models. */
-  boolean sameAs(ModelItems other);
+  default boolean sameAs(ModelItems other) {
+    return equals(other);
+  }
 
   /** Creates the card in which the user gives one item. Use it on the JavaFX thread. */
   ItemInput newInput(PageContext context, FileButtons files, Questions questions);

@@ -17,11 +17,6 @@ final class ActivationLayer implements Layer {
   }
 
   @Override
-  public int parameters() {
-    return 0;
-  }
-
-  @Override
   public long heapNumbers(int items) {
     return (long) items * numbers;
   }

@@ -28,11 +28,6 @@ final class DropoutLayer implements Layer {
   }
 
   @Override
-  public int parameters() {
-    return 0;
-  }
-
-  @Override
   public long heapNumbers(int items) {
     return (long) items * numbers;
   }

@@ -7,7 +7,9 @@ interface Layer {
   /** The numbers in the output of an item. */
   int outputs();
 
-  int parameters();
+  default int parameters() {
+    return 0;
+  }
 
   /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
   long heapNumbers(int items);

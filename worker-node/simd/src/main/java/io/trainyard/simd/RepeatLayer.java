@@ -19,11 +19,6 @@ final class RepeatLayer implements Layer {
   }
 
   @Override
-  public int parameters() {
-    return 0;
-  }
-
-  @Override
   public long heapNumbers(int items) {
     return (long) items * outputs();
   }

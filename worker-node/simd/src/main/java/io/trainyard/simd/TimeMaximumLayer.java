@@ -19,11 +19,6 @@ final class TimeMaximumLayer implements Layer {
   }
 
   @Override
-  public int parameters() {
-    return 0;
-  }
-
-  @Override
   public long heapNumbers(int items) {
     return (long) items * features * (steps + 1);
   }

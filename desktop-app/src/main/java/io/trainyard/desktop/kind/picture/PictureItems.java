@@ -9,7 +9,6 @@ import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The pictures that a model takes.
@@ -20,16 +19,6 @@ public record PictureItems(boolean drawable) implements ModelItems {
   @Override
   public String hintKey() {
     return drawable ? "models.takes.drawing" : "models.takes.picture";
-  }
-
-  @Override
-  public Optional<String> labelName() {
-    return Optional.empty();
-  }
-
-  @Override
-  public boolean sameAs(ModelItems other) {
-    return equals(other);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.material2.Material2MZ;
@@ -21,16 +20,6 @@ public record RecordingItems() implements ModelItems {
   @Override
   public String hintKey() {
     return "models.takes.recording";
-  }
-
-  @Override
-  public Optional<String> labelName() {
-    return Optional.empty();
-  }
-
-  @Override
-  public boolean sameAs(ModelItems other) {
-    return equals(other);
   }
 
   @Override

@@ -2,14 +2,11 @@ package io.trainyard.desktop.kind.table;
 
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Tables, whose items are shown as rows of cells. */
@@ -32,16 +29,6 @@ public final class TableKindView implements KindView {
     // Only items that are asked for by position come with their cells.
     long rows = Math.min(SAMPLE_ROWS, dataset.trainingItems());
     return client.items(dataset.id(), "training", LongStream.range(0, rows).boxed().toList());
-  }
-
-  @Override
-  public Optional<ItemDrawing> drawing(ItemSample item) {
-    return Optional.empty();
-  }
-
-  @Override
-  public boolean offersAugmentation() {
-    return false;
   }
 
   @Override

@@ -7,4 +7,14 @@ import io.trainyard.simd.SimdNetworkBuilder;
 public interface DenseArchitecture extends NetworkArchitecture {
   /** Adds the layers of {@link #addTo}, without dropout. {@code HeapModelTest} compares both. */
   void addForPrediction(SimdNetworkBuilder layers, ItemShape item);
+
+  @Override
+  default InputFormat inputFormat() {
+    return InputFormat.FLAT;
+  }
+
+  @Override
+  default int iterationsPerRound() {
+    return 50;
+  }
 }

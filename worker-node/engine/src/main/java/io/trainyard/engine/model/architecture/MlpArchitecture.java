@@ -7,10 +7,6 @@ import org.deeplearning4j.nn.weights.WeightInit;
 
 /** Dense layers. */
 record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
-  @Override
-  public InputFormat inputFormat() {
-    return InputFormat.FLAT;
-  }
 
   @Override
   public long parameters(ItemShape item, int outputs) {
@@ -40,10 +36,5 @@ record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
   @Override
   public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
     units.forEach(size -> layers.addDense(size, true));
-  }
-
-  @Override
-  public int iterationsPerRound() {
-    return 50;
   }
 }

@@ -39,11 +39,6 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   private static final double BIAS_RATE = 1.6;
 
   @Override
-  public InputFormat inputFormat() {
-    return InputFormat.FLAT;
-  }
-
-  @Override
   public long parameters(ItemShape item, int outputs) {
     long features = (long) item.size() * featuresOfColumn(item);
     return 6 * features + MlpArchitecture.parameters(features, units, outputs);
@@ -105,11 +100,6 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   @Override
   public double adamBeta2() {
     return 0.95;
-  }
-
-  @Override
-  public int iterationsPerRound() {
-    return 50;
   }
 
   @Override
