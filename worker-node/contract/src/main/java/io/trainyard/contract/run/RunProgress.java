@@ -147,6 +147,14 @@ public record RunProgress(
 
   /** The same progress while the dataset is encoded. */
   public RunProgress withEncoding(EncodingProgress encoded) {
+    return with(encoded, threads);
+  }
+
+  public RunProgress withThreads(int count) {
+    return with(encoding, count);
+  }
+
+  private RunProgress with(@Nullable EncodingProgress encoded, @Nullable Integer count) {
     return new RunProgress(
         runId,
         attempt,
@@ -160,24 +168,6 @@ public record RunProgress(
         workers,
         workerLimit,
         encoded,
-        validationError,
-        threads);
-  }
-
-  public RunProgress withThreads(int count) {
-    return new RunProgress(
-        runId,
-        attempt,
-        phase,
-        epoch,
-        epochs,
-        iteration,
-        totalIterations,
-        loss,
-        imagesPerSecond,
-        workers,
-        workerLimit,
-        encoding,
         validationError,
         count);
   }

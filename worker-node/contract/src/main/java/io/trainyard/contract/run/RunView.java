@@ -300,7 +300,6 @@ public record RunView(
         origin,
         trial,
         codedReason,
-        null,
         null);
   }
 
