@@ -3,7 +3,6 @@ package io.trainyard.desktop.chart;
 import io.trainyard.contract.telemetry.Counting;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -168,10 +167,6 @@ public final class PointSeries {
   public synchronized Point get(int index) {
     return new Point(
         attempts[index], (long) iterations[index], (long) millis[index], values[index]);
-  }
-
-  public synchronized List<Point> points() {
-    return IntStream.range(0, size).mapToObj(this::get).toList();
   }
 
   /** The finite values of the smoothed curve at equal distances, for a curve without axes. */

@@ -70,7 +70,7 @@ public final class LocalClusterControl {
       RequestedPorts ports = RequestedPorts.parse(environment.getOrDefault("TRAINYARD_PORTS", ""));
       SupervisorOptions options = SupervisorOptions.of(home.active(), topology, ports);
       SystemRequirements.prepare(options.topology(), environment, onJavaDownload);
-      new SupervisorLauncher(options).start();
+      new SupervisorLauncher(options).start(Map.of());
     }
     return awaitReady(progress, onStatus);
   }

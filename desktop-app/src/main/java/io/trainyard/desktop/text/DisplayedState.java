@@ -4,7 +4,6 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.search.TrialView;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +29,7 @@ public enum DisplayedState {
     return of(run.state(), run.codedReason());
   }
 
-  public static DisplayedState of(TrialView trial) {
-    return of(trial.state(), trial.codedReason());
-  }
-
-  private static DisplayedState of(RunState state, @Nullable CodedReason reason) {
+  public static DisplayedState of(RunState state, @Nullable CodedReason reason) {
     return state == RunState.CANCELLED
             && reason != null
             && STOPPED_BY_SEARCH.contains(reason.code())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.desktop.chart.PointSeries.Point;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,8 +29,13 @@ class PointThinningTest {
       y[i] = random.nextInt(100) == 0 ? Double.NaN : random.nextGaussian() + Math.sin(i / 3e3);
       series.add(new Point(1, (long) x[i], i, y[i]));
     }
-    double[] keptX = series.points().stream().mapToDouble(Point::iteration).toArray();
-    double[] keptY = series.points().stream().mapToDouble(Point::value).toArray();
+    double[] keptX =
+        IntStream.range(0, series.size())
+            .mapToObj(series::get)
+            .mapToDouble(Point::iteration)
+            .toArray();
+    double[] keptY =
+        IntStream.range(0, series.size()).mapToObj(series::get).mapToDouble(Point::value).toArray();
 
     assertThat(keptX).hasSizeLessThanOrEqualTo(MAX_SIZE).startsWith(x[0]).endsWith(x[length - 1]);
     double width = (x[length - 1] - x[0]) / COLUMNS;

@@ -253,7 +253,8 @@ final class MasterStores {
             downloader),
         SyntheticDigitDataset.likeMnist(),
         this::usersOf,
-        new StagingConfig(config.dataDir().resolve("staging")),
+        new StagingConfig(
+            config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
         shared.clock());
   }
 

@@ -132,10 +132,6 @@ final class ModelsViewModel {
     }
   }
 
-  boolean isSelected(String runId) {
-    return tried.runIds().contains(runId);
-  }
-
   /** Adds a model to the selected ones, or removes it unless it is the only one. */
   void toggle(String runId) {
     List<String> runIds = new ArrayList<>(tried.runIds());

@@ -36,7 +36,7 @@ record SearchTexts(Translations texts) {
   }
 
   State state(TrialView trial) {
-    String word = new RunTexts(texts).state(DisplayedState.of(trial));
+    String word = new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason()));
     return new State(StatusTone.of(trial.state()), word, ReasonTexts.of(texts, trial));
   }
 

@@ -218,7 +218,7 @@ class ModelsViewModelTest {
     held.doAll();
     assertThat(models.tried().inputs().get().map(ModelDetails::items))
         .containsInstanceOf(PictureItems.class);
-    assertThat(models.isSelected("ship")).isFalse();
+    assertThat(models.tried().runIds()).doesNotContain("ship");
 
     models.toggle("ship");
     held.doAll();
@@ -227,7 +227,7 @@ class ModelsViewModelTest {
 
     assertThat(models.tried().inputs().get().map(ModelDetails::items))
         .containsInstanceOf(TableItems.class);
-    assertThat(models.isSelected("digits")).isFalse();
+    assertThat(models.tried().runIds()).doesNotContain("digits");
     assertThat(api.requests).contains("predict ship {age=22}");
   }
 

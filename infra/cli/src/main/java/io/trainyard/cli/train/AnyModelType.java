@@ -15,13 +15,6 @@ public final class AnyModelType {
 
   /**
    * The settings for a model type that has all given hyperparameters; throws if they are invalid.
-   */
-  static RunSpec spec(TaskRequest request) {
-    return spec(request, Set.of());
-  }
-
-  /**
-   * The same for a search.
    *
    * @param varied the keys or options of further hyperparameters that the model type must have
    */

@@ -11,6 +11,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -83,7 +84,7 @@ final class TrainOptions {
       TrainArguments given = TrainArguments.of(first, second);
       ModelType model = given.model();
       TaskRequest request = request(dataset);
-      RunSpec spec = model == null ? AnyModelType.spec(request) : request.toSpec(model);
+      RunSpec spec = model == null ? AnyModelType.spec(request, Set.of()) : request.toSpec(model);
       Path data = given.data();
       if (data == null) {
         reading.requireUnused();

@@ -34,12 +34,9 @@ public final class SupervisorLauncher {
    * Returns once {@link SupervisorClient} can connect to the supervisor, or the supervisor has
    * exited. The supervisor's first line of output marks that moment; nothing reads its later
    * output.
+   *
+   * @param defaults values for environment variables that the user has not set
    */
-  public Process start() throws IOException {
-    return start(Map.of());
-  }
-
-  /** The same, with values for environment variables that the user has not set. */
   public Process start(Map<String, String> defaults) throws IOException {
     Path log = options.home().supervisorLog();
     if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {

@@ -18,15 +18,6 @@ public final class ChunkCodec {
   private final LabelCodec labels;
   private final int chunkBytes;
 
-  /** For items of bytes. */
-  public ChunkCodec(ItemShape shape, int classes) {
-    this(shape, NumberFormat.BYTE, classes, ChunkSize.MAX_BYTES);
-  }
-
-  public ChunkCodec(ItemShape shape, NumberFormat format, int classes) {
-    this(shape, format, classes, ChunkSize.MAX_BYTES);
-  }
-
   public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels) {
     this(shape, format, texts, labels, ChunkSize.MAX_BYTES);
   }

@@ -1,7 +1,5 @@
 package io.trainyard.data.item;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A split held in memory as raw chunks and shuffled as a whole. Immutable. */
@@ -23,14 +21,6 @@ public final class InMemorySplitData implements SplitData {
       }
     }
     this.items = Math.toIntExact(chunks.stream().mapToLong(Chunk::items).sum());
-  }
-
-  public static InMemorySplitData load(ChunkSource source) throws IOException {
-    List<Chunk> chunks = new ArrayList<>();
-    for (int i = 0; i < source.chunks(); i++) {
-      chunks.add(source.load(i));
-    }
-    return new InMemorySplitData(chunks);
   }
 
   @Override

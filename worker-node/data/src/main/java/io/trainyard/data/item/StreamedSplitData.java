@@ -19,11 +19,6 @@ public final class StreamedSplitData implements SplitData {
   /** The items of each chunk that a pass has loaded, else 0. */
   private final AtomicIntegerArray chunkSizes;
 
-  /** Keeps the window in memory. */
-  public StreamedSplitData(ChunkSource source, long items, int window, Executor fetcher) {
-    this(source, items, window, fetcher, null);
-  }
-
   /**
    * @param window number of chunks whose items are shuffled together, at least 1
    * @param fetcher loads one chunk at a time for each pass; must not run on the learning thread

@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class InvalidPictureException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
-  InvalidPictureException(String fault) {
-    this(fault, null);
-  }
-
   /**
    * Creates the exception.
    *

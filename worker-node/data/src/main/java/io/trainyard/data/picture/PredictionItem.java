@@ -76,7 +76,8 @@ public record PredictionItem(byte[] item, PictureUse use) {
       throw new InvalidPictureException(
           "does not fit: this model takes items of "
               + shape
-              + ", not rows x columns or rows x columns x 3; send the numbers as JSON");
+              + ", not rows x columns or rows x columns x 3; send the numbers as JSON",
+          /* cause= */ null);
     }
     return shape.pictureChannels();
   }

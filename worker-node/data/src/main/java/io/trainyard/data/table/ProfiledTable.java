@@ -41,7 +41,7 @@ public record ProfiledTable(
    * @param delimiter the character between the cells; null to detect it
    * @param header whether the first row has the names of the columns; null to detect it
    */
-  static ProfiledTable open(
+  public static ProfiledTable open(
       DatasetFile file, Path folder, @Nullable String delimiter, @Nullable Boolean header)
       throws IOException {
     TableText text = TableText.open(file, folder);

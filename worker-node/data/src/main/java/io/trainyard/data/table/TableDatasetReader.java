@@ -69,21 +69,6 @@ public final class TableDatasetReader {
    *     as a whole
    */
   public static ParsedDataset read(
-      DatasetFile table,
-      Optional<DatasetFile> test,
-      UploadOptions options,
-      Path folder,
-      StagingLimits limits,
-      HoldOut holdOut)
-      throws IOException {
-    try (ProfiledTable profiled =
-        ProfiledTable.open(table, folder, options.delimiter(), options.header())) {
-      return read(profiled, test, options, folder, limits, holdOut);
-    }
-  }
-
-  /** The same for a table that is open. */
-  public static ParsedDataset read(
       ProfiledTable table,
       Optional<DatasetFile> test,
       UploadOptions options,

@@ -33,7 +33,9 @@ class ChunkCodecTest {
 
   @Test
   void mnistChunksHaveAtMostFiveMillionBytes() {
-    ChunkCodec mnist = new ChunkCodec(ItemShape.of(28, 28), 10);
+    ChunkCodec mnist =
+        new ChunkCodec(
+            ItemShape.of(28, 28), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(10));
 
     assertThat(mnist.itemsPerChunk()).isEqualTo(6361);
     assertThat(mnist.itemsPerChunk() * 786).isLessThanOrEqualTo(5_000_000);
@@ -57,7 +59,9 @@ class ChunkCodecTest {
 
   @Test
   void doesNotScaleFloats() throws IOException {
-    ChunkCodec floats = new ChunkCodec(ItemShape.of(2), NumberFormat.FLOAT, 3);
+    ChunkCodec floats =
+        new ChunkCodec(
+            ItemShape.of(2), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(3));
     java.nio.ByteBuffer raw = java.nio.ByteBuffer.allocate(20);
     raw.putShort((short) 1).putFloat(-1.5f).putFloat(2e20f);
     raw.putShort((short) 2).putFloat(0.25f).putFloat(7);

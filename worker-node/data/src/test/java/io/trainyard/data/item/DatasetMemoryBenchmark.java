@@ -1,8 +1,11 @@
 package io.trainyard.data.item;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,7 +23,8 @@ final class DatasetMemoryBenchmark {
   private static final int WINDOW = 32;
   private static final int BATCH = 128;
   private static final ItemShape SHAPE = ItemShape.of(28, 28);
-  private static final ChunkCodec CODEC = new ChunkCodec(SHAPE, 10);
+  private static final ChunkCodec CODEC =
+      new ChunkCodec(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(10));
 
   private final AtomicLong peakBytes = new AtomicLong();
   private final AtomicLong collectingNanos = new AtomicLong();
@@ -36,8 +40,16 @@ final class DatasetMemoryBenchmark {
     ExecutorService fetcher = Executors.newSingleThreadExecutor();
     try {
       System.out.println("items storage heap-MB items/s");
-      Storage held = (source, items) -> InMemorySplitData.load(source);
-      Storage inHeap = (source, items) -> new StreamedSplitData(source, items, WINDOW, fetcher);
+      Storage held =
+          (source, items) -> {
+            List<Chunk> chunks = new ArrayList<>();
+            for (int i = 0; i < source.chunks(); i++) {
+              chunks.add(source.load(i));
+            }
+            return new InMemorySplitData(chunks);
+          };
+      Storage inHeap =
+          (source, items) -> new StreamedSplitData(source, items, WINDOW, fetcher, null);
       Storage inFile =
           (source, items) -> new StreamedSplitData(source, items, WINDOW, fetcher, files);
       new DatasetMemoryBenchmark(1).measure("warm-up", inFile);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
@@ -237,7 +238,8 @@ class PictureAugmenterTest {
   private static Chunk chunk(ItemShape shape, byte[] item) {
     byte[] raw = new byte[Character.BYTES + item.length];
     System.arraycopy(item, 0, raw, Character.BYTES, item.length);
-    return new ChunkCodec(shape, 2).unpack(raw);
+    return new ChunkCodec(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+        .unpack(raw);
   }
 
   private static byte[] bytes(IntBinaryOperator pixels) {

@@ -77,7 +77,7 @@ class SplitDataTest {
   void loadsOneChunkAhead() throws IOException {
     AtomicInteger loaded = new AtomicInteger();
     ChunkSource counting = source(loaded);
-    SplitData data = new StreamedSplitData(counting, ITEMS, 2, Runnable::run);
+    SplitData data = new StreamedSplitData(counting, ITEMS, 2, Runnable::run, null);
 
     try (ItemStream stream = data.shuffled(7, 1)) {
       assertThat(loaded).hasValue(1);
@@ -100,7 +100,7 @@ class SplitDataTest {
             throw new IOException("no store answers");
           }
         };
-    SplitData data = new StreamedSplitData(broken, 3, 1, fetcher);
+    SplitData data = new StreamedSplitData(broken, 3, 1, fetcher, null);
 
     assertThatThrownBy(() -> data.inOrder().next(new Batch(1, new int[] {0})))
         .isInstanceOf(IOException.class)
@@ -108,7 +108,7 @@ class SplitDataTest {
   }
 
   private SplitData streamed(int window) {
-    return new StreamedSplitData(source(new AtomicInteger()), ITEMS, window, fetcher);
+    return new StreamedSplitData(source(new AtomicInteger()), ITEMS, window, fetcher, null);
   }
 
   private ChunkSource source(AtomicInteger loaded) {

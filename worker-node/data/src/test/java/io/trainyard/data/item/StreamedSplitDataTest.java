@@ -66,7 +66,8 @@ class StreamedSplitDataTest {
 
   @Test
   void aLaterPassSkipsWindowsWithoutLoadingThem() throws IOException {
-    SplitData split = new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run);
+    SplitData split =
+        new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run, null);
     read(split.shuffled(7, 2));
     loaded.clear();
     ItemStream stream = split.shuffled(7, 1);
@@ -107,7 +108,8 @@ class StreamedSplitDataTest {
 
   @Test
   void recyclesEachChunkOnceWhenReadingInOrder() throws IOException {
-    SplitData data = new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run);
+    SplitData data =
+        new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run, null);
 
     assertThat(read(data.inOrder())).isSorted().hasSize(ITEMS);
     assertThat(recycled).isEqualTo(loaded.size());

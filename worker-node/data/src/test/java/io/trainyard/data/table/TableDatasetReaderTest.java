@@ -188,7 +188,7 @@ class TableDatasetReaderTest {
   }
 
   private ParsedDataset held(String text, long seed) throws IOException {
-    return TableDatasetReader.read(
+    return TableFiles.read(
         tables.file("t.csv", text),
         Optional.empty(),
         UploadOptions.NONE,
@@ -304,7 +304,7 @@ class TableDatasetReaderTest {
 
     assertThatThrownBy(
             () ->
-                TableDatasetReader.read(
+                TableFiles.read(
                     table,
                     Optional.empty(),
                     UploadOptions.NONE,

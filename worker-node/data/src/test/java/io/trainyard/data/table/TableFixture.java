@@ -49,7 +49,7 @@ final class TableFixture {
       fields.put(option.split("=", 2)[0], option.split("=", 2)[1]);
     }
     UploadOptions given = UploadOptions.of(fields);
-    return TableDatasetReader.read(table, test, given, folder, limits(), HoldOut.of(given));
+    return TableFiles.read(table, test, given, folder, limits(), HoldOut.of(given));
   }
 
   static StagingLimits limits() {

@@ -9,7 +9,6 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingSnapshot;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -90,14 +89,6 @@ public final class CheckpointFile {
    */
   public static TrainedModel readForPrediction(InputStream from, long size) throws IOException {
     return new CheckpointReader(from, size).readForPrediction();
-  }
-
-  public static TrainingCheckpoint read(byte[] file) {
-    try {
-      return read(new ByteArrayInputStream(file), file.length);
-    } catch (IOException e) {
-      throw new IllegalStateException("memory can always be read", e);
-    }
   }
 
   static MessageDigest sha256() {

@@ -3,8 +3,6 @@ package io.trainyard.engine.checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.model.Network;
-import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.TrainingSnapshot;
 
@@ -84,12 +82,5 @@ public record TrainingCheckpoint(
     if (wanted.folds() != had.folds()) {
       throw new InvalidCheckpointException("has another number of folds than the run");
     }
-  }
-
-  /** Builds a model from the checkpoint of one network. Each call creates a new network. */
-  public TrainedModel model() {
-    Network network = Network.initialise(provenance.layout(), provenance.hyperparameters());
-    network.restore(state.network());
-    return new TrainedModel(network, provenance);
   }
 }

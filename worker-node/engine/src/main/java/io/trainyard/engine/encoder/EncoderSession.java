@@ -43,13 +43,9 @@ final class EncoderSession implements AutoCloseable {
     return open(weights.graph(), weights.folder(), embeddings, size);
   }
 
-  /** The same for a graph that contains its weights. */
-  static EncoderSession open(OnnxGraph graph, String embeddings, int size) throws IOException {
-    return open(graph, null, embeddings, size);
-  }
-
-  private static EncoderSession open(
-      OnnxGraph graph, @Nullable Path folder, String embeddings, int size) throws IOException {
+  /** The folder has the weights; null for a graph that contains them. */
+  static EncoderSession open(OnnxGraph graph, @Nullable Path folder, String embeddings, int size)
+      throws IOException {
     graph.output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
     byte[] model = graph.toModel("", Map.of()).toByteArray();
     OrtEnvironment runtime = runtime();

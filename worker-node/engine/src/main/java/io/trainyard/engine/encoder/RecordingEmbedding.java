@@ -65,7 +65,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
     OnnxGraph graph = OnnxGraph.forEncoders();
     String items = EncoderSession.input(graph, TensorType.FLOAT, List.of(channels * steps));
     return new NumbersEmbedder(
-        EncoderSession.open(graph, addTo(graph, items), size()),
+        EncoderSession.open(graph, null, addTo(graph, items), size()),
         channels * steps,
         (BYTES_OF_STEP + BYTES_OF_VALUE * channels) * steps);
   }

@@ -5,12 +5,10 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.archive.StoredZipWriter;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -35,12 +33,6 @@ public final class ModelFile {
   static final String README = "README.md";
 
   private ModelFile() {}
-
-  public static void write(TrainedModel model, Path file) throws IOException {
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-      write(model, out);
-    }
-  }
 
   /** Writes the file without closing the stream, and without a copy of the network. */
   public static void write(TrainedModel model, OutputStream to) throws IOException {
@@ -116,12 +108,7 @@ public final class ModelFile {
     return new ModelFileReader(file).read(true);
   }
 
-  /** Reads the state of the first network like {@link #read}, but builds no network. */
-  public static NetworkState readState(Path file) throws IOException {
-    return readState(file, 0);
-  }
-
-  /** The same for any of the networks, counted from 0. */
+  /** Reads the state of a network, counted from 0, like {@link #read}, but builds no network. */
   public static NetworkState readState(Path file, int network) throws IOException {
     return new ModelFileReader(file).readState(network);
   }

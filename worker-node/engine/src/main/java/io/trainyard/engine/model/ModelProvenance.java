@@ -77,53 +77,9 @@ public record ModelProvenance(
     }
   }
 
-  /** The provenance of one network that is not calibrated. */
-  public ModelProvenance(
-      ModelType model,
-      String datasetId,
-      boolean synthetic,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      Hyperparameters hyperparameters,
-      int epochs,
-      int iterations,
-      SoftwareVersions versions,
-      @Nullable Preparation preparation) {
-    this(
-        model,
-        datasetId,
-        synthetic,
-        itemShape,
-        classes,
-        labels,
-        hyperparameters,
-        epochs,
-        iterations,
-        versions,
-        preparation,
-        null,
-        null,
-        null);
-  }
-
   /** The same provenance with new hyperparameters and counts. */
   public ModelProvenance withProgress(Hyperparameters effective, int epochs, int iterations) {
-    return new ModelProvenance(
-        model,
-        datasetId,
-        synthetic,
-        itemShape,
-        classes,
-        labels,
-        effective,
-        epochs,
-        iterations,
-        versions,
-        preparation,
-        margin,
-        networks,
-        temperature);
+    return with(effective, epochs, iterations, margin, networks, temperature);
   }
 
   /**
@@ -142,15 +98,16 @@ public record ModelProvenance(
   }
 
   public ModelProvenance withMargin(@Nullable Double measured) {
-    return with(measured, networks, temperature);
+    return with(hyperparameters, epochs, iterations, measured, networks, temperature);
   }
 
   public ModelProvenance withNetworks(int count) {
-    return with(margin, count == 1 ? null : count, temperature);
+    return with(
+        hyperparameters, epochs, iterations, margin, count == 1 ? null : count, temperature);
   }
 
   public ModelProvenance withTemperature(@Nullable Double fitted) {
-    return with(margin, networks, fitted);
+    return with(hyperparameters, epochs, iterations, margin, networks, fitted);
   }
 
   public int networkCount() {
@@ -168,7 +125,12 @@ public record ModelProvenance(
   }
 
   private ModelProvenance with(
-      @Nullable Double margin, @Nullable Integer networks, @Nullable Double temperature) {
+      Hyperparameters hyperparameters,
+      int epochs,
+      int iterations,
+      @Nullable Double margin,
+      @Nullable Integer networks,
+      @Nullable Double temperature) {
     return new ModelProvenance(
         model,
         datasetId,

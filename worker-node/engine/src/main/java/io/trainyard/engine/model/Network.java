@@ -5,10 +5,6 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.deeplearning4j.nn.api.Updater;
@@ -258,18 +254,6 @@ public final class Network implements LearningNetwork {
   /** Must be called after each epoch. */
   public void epochDone() {
     network.setEpochCount(network.getEpochCount() + 1);
-  }
-
-  /** The SHA-256 of the parameters, in hex. */
-  public String parameterHash() {
-    float[] parameters = parameters();
-    ByteBuffer bytes = ByteBuffer.allocate(parameters.length * Float.BYTES);
-    bytes.asFloatBuffer().put(parameters);
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.array()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   /** The configuration from which plain DL4J builds the same network. */

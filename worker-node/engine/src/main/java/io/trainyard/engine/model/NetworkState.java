@@ -8,9 +8,6 @@ import io.trainyard.engine.archive.FloatArray;
  * @param updater the optimizer's moments; empty if not kept
  */
 public record NetworkState(FloatArray parameters, FloatArray updater, int iteration, int epoch) {
-  public NetworkState(float[] parameters, float[] updater, int iteration, int epoch) {
-    this(FloatArray.of(parameters), FloatArray.of(updater), iteration, epoch);
-  }
 
   /** Frees the memory of a copy at once if it is outside the heap. */
   public void release() {

@@ -177,17 +177,6 @@ public final class TrainedModel implements PredictingModel {
     return provenance;
   }
 
-  /**
-   * Predicts the classes of items.
-   *
-   * @param items each with one unsigned byte per number of the item's shape
-   * @return for each item the probability of each class; they add up to 1
-   * @throws IllegalArgumentException if an item has another size
-   */
-  public float[][] predict(List<byte[]> items) {
-    return predictNumbers(items.stream().map(TrainedModel::numbers).toList());
-  }
-
   /** The numbers that a network receives for an item of unsigned bytes: 0 to 1. */
   public static float[] numbers(byte[] item) {
     float[] numbers = new float[item.length];

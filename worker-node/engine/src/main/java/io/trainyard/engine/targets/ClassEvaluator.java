@@ -43,6 +43,8 @@ final class ClassEvaluator implements Evaluator {
         items,
         ScoreMetric.ACCURACY.of(items == 0 ? 0 : (double) right / items),
         items == 0 ? 0 : loss / items,
-        rows);
+        rows,
+        null,
+        null);
   }
 }

@@ -27,11 +27,6 @@ public record EvaluationResult(
     confusion = confusion.stream().map(List::copyOf).toList();
   }
 
-  /** The result for classes. */
-  public EvaluationResult(long items, Score score, double loss, List<List<Integer>> confusion) {
-    this(items, score, loss, confusion, null, null);
-  }
-
   /** The same without the confusion matrix and the errors of numbers. */
   public EvaluationResult withoutDetails() {
     return new EvaluationResult(items, score, loss, List.of(), null, margin);

@@ -24,11 +24,6 @@ public record BestEpoch(
     }
   }
 
-  /** An epoch of a network for classes. */
-  public BestEpoch(int epoch, Score score, double loss) {
-    this(epoch, score, loss, null);
-  }
-
   static BestEpoch better(Optional<BestEpoch> before, int epoch, EvaluationResult result) {
     BestEpoch now = new BestEpoch(epoch, result.score(), result.loss(), result.margin());
     return before.filter(best -> !now.isBetterThan(best)).orElse(now);

@@ -11,8 +11,4 @@ package io.trainyard.engine.train;
 public interface StopSignal {
   /** Returns true to stop the training; it can resume from exactly this step. */
   boolean isStopRequested();
-
-  static StopSignal none() {
-    return () -> false;
-  }
 }

@@ -14,12 +14,6 @@ public final class Trainer {
     this.ticker = ticker;
   }
 
-  /** Trains without steering. */
-  public TrainingOutcome train(TrainingJob job, TrainingListener listener, StopSignal stop)
-      throws IOException {
-    return train(job, listener, stop, SteeringSource.none());
-  }
-
   /**
    * Trains for the remaining epochs, validates after each, and tests at the end.
    *

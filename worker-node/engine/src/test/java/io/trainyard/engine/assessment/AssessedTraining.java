@@ -18,7 +18,7 @@ import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Mean;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.LocalTrees;
-import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -51,7 +51,7 @@ record AssessedTraining(
     long start = cpuTime();
     TrainingOutcome.Finished networks =
         (TrainingOutcome.Finished)
-            new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+            new Trainer(System::nanoTime).train(job, listener, () -> false, SteeringSource.none());
     TrainingOutcome.Finished finished =
         job.hyperparameters().trees() ? LocalTrees.addTo(networks, job) : networks;
     long trained = cpuTime() - start;

@@ -14,10 +14,10 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
-import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.train.TableFiles;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -89,7 +89,7 @@ final class AssessmentBenchmark {
   private static ParsedDataset read(Path file) throws IOException {
     String header = Files.readAllLines(file).get(0);
     String label = header.substring(header.lastIndexOf(',') + 1).replace("\"", "");
-    return TableDatasetReader.read(
+    return TableFiles.read(
         new DatasetFile(file, file.toString()),
         Optional.empty(),
         new UploadOptions(label, null, null, null, null, false, null, 0),
@@ -188,7 +188,10 @@ final class AssessmentBenchmark {
             settings.epochs(),
             0,
             SoftwareVersions.current(),
-            embeddings ? null : table.preparation());
+            embeddings ? null : table.preparation(),
+            null,
+            null,
+            null);
     Function<String, SplitData> data =
         splits.andThen(items -> AssessedTraining.split(items, model));
     return AssessedTraining.of(

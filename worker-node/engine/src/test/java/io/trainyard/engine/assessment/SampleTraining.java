@@ -139,7 +139,10 @@ final class SampleTraining {
         epochs,
         0,
         SoftwareVersions.current(),
-        preparation);
+        preparation,
+        null,
+        null,
+        null);
   }
 
   /** The numbers and the label of each item of a split. */

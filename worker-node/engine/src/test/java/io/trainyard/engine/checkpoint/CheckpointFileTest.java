@@ -9,6 +9,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingProgress;
 import io.trainyard.engine.train.TrainingSnapshot;
@@ -29,7 +30,7 @@ class CheckpointFileTest {
   void readsBackWhatItWrote(ModelType model) throws IOException {
     TrainingCheckpoint checkpoint = SampleCheckpoints.taken(model);
 
-    TrainingCheckpoint read = CheckpointFile.read(SampleCheckpoints.bytes(checkpoint));
+    TrainingCheckpoint read = Checkpoints.read(SampleCheckpoints.bytes(checkpoint));
 
     assertThat(read.provenance()).isEqualTo(checkpoint.provenance());
     assertThat(read.state().progress()).isEqualTo(checkpoint.state().progress());
@@ -43,7 +44,7 @@ class CheckpointFileTest {
   @Test
   void recordsTheProgressOfTheTraining() throws IOException {
     TrainingCheckpoint checkpoint =
-        CheckpointFile.read(SampleCheckpoints.bytes(SampleCheckpoints.taken(ModelType.LSTM)));
+        Checkpoints.read(SampleCheckpoints.bytes(SampleCheckpoints.taken(ModelType.LSTM)));
 
     TrainingProgress progress = checkpoint.state().progress();
     assertThat(progress.epochsDone()).isEqualTo(1);
@@ -69,16 +70,17 @@ class CheckpointFileTest {
         CheckpointFile.readForPrediction(new ByteArrayInputStream(file), file.length);
 
     assertThat(read.provenance()).isEqualTo(checkpoint.provenance());
-    assertThat(read.predict(List.of(item)))
-        .isDeepEqualTo(checkpoint.model().predict(List.of(item)));
+    assertThat(TestModels.predict(read, List.of(item)))
+        .isDeepEqualTo(TestModels.predict(Checkpoints.model(checkpoint), List.of(item)));
   }
 
   @Test
   void restoresANetworkThatPredictsTheSame() throws IOException {
     TrainingCheckpoint checkpoint = SampleCheckpoints.taken(ModelType.CNN);
-    Network before = checkpoint.model().network();
+    Network before = Checkpoints.model(checkpoint).network();
 
-    Network after = CheckpointFile.read(SampleCheckpoints.bytes(checkpoint)).model().network();
+    Network after =
+        Checkpoints.model(Checkpoints.read(SampleCheckpoints.bytes(checkpoint))).network();
 
     Batch batch = before.newBatch(1);
     batch.add(new byte[784]);
@@ -97,7 +99,7 @@ class CheckpointFileTest {
     byte[] file =
         SampleCheckpoints.bytes(new TrainingCheckpoint("run-1", 2, usual.provenance(), state));
 
-    assertThat(CheckpointFile.read(file).state().bestParameters()).isEqualTo(FloatArray.of(best));
+    assertThat(Checkpoints.read(file).state().bestParameters()).isEqualTo(FloatArray.of(best));
     assertThat(CheckpointFile.check(new ByteArrayInputStream(file), file.length))
         .isEqualTo(usual.provenance());
     assertThat(new String(file, StandardCharsets.ISO_8859_1)).contains("\"format\":2");

@@ -7,7 +7,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.model.ParameterHash;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -38,12 +39,15 @@ class ChosenHyperparametersTest {
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
             trainer.train(
-                job, new TrainingListener() {}, () -> asked.incrementAndGet() == STOP_AFTER);
+                job,
+                new TrainingListener() {},
+                () -> asked.incrementAndGet() == STOP_AFTER,
+                SteeringSource.none());
     TrainingCheckpoint taken =
         TrainingCheckpoint.of(
             "run-1", 1, RecordedRun.provenance(job), stopped.training().copyState());
 
-    TrainingCheckpoint read = CheckpointFile.read(SampleCheckpoints.bytes(taken));
+    TrainingCheckpoint read = Checkpoints.read(SampleCheckpoints.bytes(taken));
 
     assertThat(read.iteration()).isPositive();
     read.checkFits("run-1", RecordedRun.provenance(job));
@@ -51,8 +55,9 @@ class ChosenHyperparametersTest {
   }
 
   private String hash(TrainingJob job) throws IOException {
-    TrainingOutcome outcome = trainer.train(job, new TrainingListener() {}, StopSignal.none());
-    return ((TrainingOutcome.Finished) outcome).network().parameterHash();
+    TrainingOutcome outcome =
+        trainer.train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
+    return ParameterHash.of(((TrainingOutcome.Finished) outcome).network());
   }
 
   private static TrainingJob job(ModelType model, String optimizer, boolean streamed) {

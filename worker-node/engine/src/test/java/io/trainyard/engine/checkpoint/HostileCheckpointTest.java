@@ -40,7 +40,7 @@ class HostileCheckpointTest {
   @Test
   void acceptsTheUnchangedFile() throws IOException {
     hash();
-    assertThat(CheckpointFile.read(write()).iteration()).isEqualTo(6);
+    assertThat(Checkpoints.read(write()).iteration()).isEqualTo(6);
   }
 
   @Test
@@ -73,7 +73,7 @@ class HostileCheckpointTest {
     for (int i = 0; i < 50; i++) {
       // The zip directory at the end is not read; it has less than 300 bytes.
       byte[] cut = Arrays.copyOf(good, random.nextInt(good.length - 300));
-      assertThatThrownBy(() -> CheckpointFile.read(cut))
+      assertThatThrownBy(() -> Checkpoints.read(cut))
           .isInstanceOf(InvalidCheckpointException.class);
     }
     assertRejected("lacks the entry", new byte[0]);
@@ -85,7 +85,7 @@ class HostileCheckpointTest {
     for (int i = 0; i < 50; i++) {
       byte[] changed = good.clone();
       changed[random.nextInt(60, good.length - 300)] ^= 1;
-      assertThatThrownBy(() -> CheckpointFile.read(changed))
+      assertThatThrownBy(() -> Checkpoints.read(changed))
           .isInstanceOf(InvalidCheckpointException.class);
     }
   }
@@ -262,7 +262,7 @@ class HostileCheckpointTest {
   }
 
   private static void assertRejected(String words, byte[] file) {
-    assertThatThrownBy(() -> CheckpointFile.read(file))
+    assertThatThrownBy(() -> Checkpoints.read(file))
         .isInstanceOf(InvalidCheckpointException.class)
         .hasMessageContaining(words);
   }

@@ -10,6 +10,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
@@ -51,7 +52,7 @@ class RecordedNetworksTest {
       TrainingCheckpoint checkpoint = inSecondEpoch(job(type));
       Files.write(folder.resolve("checkpoint.zip"), SampleCheckpoints.bytes(checkpoint));
       TrainedModel model = resume(job(type), checkpoint);
-      ModelFile.write(model, folder.resolve("model.zip"));
+      TestModels.write(model, folder.resolve("model.zip"));
       Files.write(folder.resolve("answer.json"), Json.bytes(answer(model)));
     }
   }
@@ -68,7 +69,7 @@ class RecordedNetworksTest {
   @MethodSource("recordings")
   void aCheckpointResumesToTheRecordedModel(Path folder) throws IOException {
     TrainingCheckpoint checkpoint =
-        CheckpointFile.read(Files.readAllBytes(folder.resolve("checkpoint.zip")));
+        Checkpoints.read(Files.readAllBytes(folder.resolve("checkpoint.zip")));
 
     TrainedModel model =
         resume(job(ModelType.valueOf(String.valueOf(folder.getFileName()))), checkpoint);
@@ -122,7 +123,7 @@ class RecordedNetworksTest {
   private static float[] answer(TrainedModel model) {
     byte[] item = new byte[28 * 28];
     new SplittableRandom(1).nextBytes(item);
-    return model.predict(List.of(item))[0];
+    return TestModels.predict(model, List.of(item))[0];
   }
 
   private static float[] recordedAnswer(Path folder) throws IOException {

@@ -46,7 +46,7 @@ final class RecordedRun {
       throws IOException {
     TrainingJob started = job;
     if (from.isPresent()) {
-      TrainingCheckpoint checkpoint = CheckpointFile.read(from.get());
+      TrainingCheckpoint checkpoint = Checkpoints.read(from.get());
       checkpoint.checkFits("run-1", provenance(job));
       forgetAfter(checkpoint.iteration());
       started = job.resumingFrom(checkpoint.state(), List.copyOf(steered));
@@ -99,6 +99,9 @@ final class RecordedRun {
         0,
         0,
         SoftwareVersions.current(),
+        null,
+        null,
+        null,
         null);
   }
 

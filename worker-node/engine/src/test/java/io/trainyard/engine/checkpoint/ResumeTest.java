@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteerableHyperparameter;
@@ -100,12 +101,13 @@ class ResumeTest {
     TrainingOutcome second =
         new Trainer(System::nanoTime)
             .train(
-                job.resumingFrom(CheckpointFile.read(checkpoint).state(), List.of()),
+                job.resumingFrom(Checkpoints.read(checkpoint).state(), List.of()),
                 new TrainingListener() {},
-                () -> ++asked[0] == 3);
+                () -> ++asked[0] == 3,
+                SteeringSource.none());
 
     byte[] again = run.checkpointBytes(job, ((TrainingOutcome.Stopped) second).training());
-    assertThat(CheckpointFile.read(again).state().progress().epoch().iterations()).isEqualTo(5);
+    assertThat(Checkpoints.read(again).state().progress().epoch().iterations()).isEqualTo(5);
     TrainingOutcome.Finished resumed =
         (TrainingOutcome.Finished)
             run.runAttempt(job, Optional.of(again), SteeringSource.none(), never());
@@ -254,7 +256,7 @@ class ResumeTest {
   }
 
   private static String hash(TrainingOutcome.Finished outcome) {
-    return outcome.network().parameterHash();
+    return ParameterHash.of(outcome.network());
   }
 
   private TrainingJob job(ModelType model, boolean streamed) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.SteerableHyperparameter;
 import io.trainyard.engine.train.SteeringSource;
@@ -91,7 +92,7 @@ class ResumeWithSettingsTest {
                 SteeringSource.none(),
                 (phase, training, asked) -> false);
 
-    assertThat(CheckpointFile.read(checkpoint).state().network().parameters())
+    assertThat(Checkpoints.read(checkpoint).state().network().parameters())
         .isNotEqualTo(expected.network().parameters());
     assertSame(resumed, expected);
   }
@@ -122,7 +123,7 @@ class ResumeWithSettingsTest {
 
   private static void assertSame(
       TrainingOutcome.Finished resumed, TrainingOutcome.Finished expected) {
-    assertThat(resumed.network().parameterHash()).isEqualTo(expected.network().parameterHash());
+    assertThat(ParameterHash.of(resumed.network())).isEqualTo(ParameterHash.of(expected.network()));
     assertThat(resumed.network().state().updater()).isEqualTo(expected.network().state().updater());
     assertThat(resumed.epochs()).isEqualTo(expected.epochs());
     assertThat(resumed.iteration()).isEqualTo(expected.iteration());

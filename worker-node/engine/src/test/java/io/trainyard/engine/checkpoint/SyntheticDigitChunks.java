@@ -1,11 +1,14 @@
 package io.trainyard.engine.checkpoint;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +26,12 @@ final class SyntheticDigitChunks implements ChunkSource {
   SyntheticDigitChunks(int items, long seed) {
     this.items = items;
     SyntheticDigits digits = new SyntheticDigits(items, seed);
-    ChunkCodec codec = new ChunkCodec(digits.itemShape(), digits.classes());
+    ChunkCodec codec =
+        new ChunkCodec(
+            digits.itemShape(),
+            NumberFormat.BYTE,
+            TextSlots.NONE,
+            new LabelCodec.ClassIndex(digits.classes()));
     try {
       for (int first = 0; first < items; first += ITEMS_PER_CHUNK) {
         LongStream some = LongStream.range(first, Math.min(items, first + ITEMS_PER_CHUNK));
@@ -39,7 +47,7 @@ final class SyntheticDigitChunks implements ChunkSource {
   }
 
   SplitData streamed(Executor fetcher) {
-    return new StreamedSplitData(this, items, 3, fetcher);
+    return new StreamedSplitData(this, items, 3, fetcher, null);
   }
 
   @Override

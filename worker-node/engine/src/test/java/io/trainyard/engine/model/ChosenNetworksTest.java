@@ -68,14 +68,14 @@ class ChosenNetworksTest {
     Network whole = Network.initialise(provenance.layout(), chosen);
     learn(whole, 0, 3);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(new TrainedModel(whole, provenance), file);
+    TestModels.write(new TrainedModel(whole, provenance), file);
 
     Network read = ModelFile.read(file).network();
 
     assertThat(ModelFile.check(file)).isEqualTo(provenance);
     learn(whole, 3, 6);
     learn(read, 3, 6);
-    assertThat(read.parameterHash()).isEqualTo(whole.parameterHash());
+    assertThat(ParameterHash.of(read)).isEqualTo(ParameterHash.of(whole));
     assertThat(read.state().updater()).isEqualTo(whole.state().updater());
   }
 
@@ -86,7 +86,7 @@ class ChosenNetworksTest {
     Network network = Network.initialise(provenance.layout(), chosen);
     learn(network, 0, 3);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(new TrainedModel(network, provenance), file);
+    TestModels.write(new TrainedModel(network, provenance), file);
 
     MultiLayerNetwork plain = ModelSerializer.restoreMultiLayerNetwork(file.toFile(), true);
 
@@ -124,6 +124,9 @@ class ChosenNetworksTest {
         0,
         3,
         SoftwareVersions.current(),
+        null,
+        null,
+        null,
         null);
   }
 }

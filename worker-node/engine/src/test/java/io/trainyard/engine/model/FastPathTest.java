@@ -163,7 +163,7 @@ class FastPathTest {
     used.learn(batch);
     fresh.learn(batch);
 
-    assertThat(used.parameterHash()).isEqualTo(fresh.parameterHash());
+    assertThat(ParameterHash.of(used)).isEqualTo(ParameterHash.of(fresh));
   }
 
   /** Vectors that the compiler leaves in the heap take many megabytes, and halve the speed. */

@@ -30,7 +30,7 @@ class HeapModelTest {
     Random random = new Random(columns);
     TrainedModel trained = model(recipe, columns, networks, random);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(trained, file);
+    TestModels.write(trained, file);
     List<float[]> items = Stream.generate(() -> numbers(columns, 1, random)).limit(300).toList();
 
     PredictingModel served = ModelFile.readToServe(file);
@@ -68,6 +68,9 @@ class HeapModelTest {
             1,
             10,
             SoftwareVersions.current(),
+            null,
+            null,
+            null,
             null);
     List<Network> networks =
         Stream.generate(() -> Network.initialise(provenance.layout(), settings))

@@ -29,7 +29,7 @@ class HostileModelFileTest {
   @BeforeEach
   void readEntriesOfAValidFile() throws IOException {
     Path good = folder.resolve("good.zip");
-    ModelFile.write(ModelFileTest.trained(ModelType.LSTM), good);
+    TestModels.write(ModelFileTest.trained(ModelType.LSTM), good);
     try (ZipFile zip = new ZipFile(good.toFile())) {
       for (ZipEntry entry : zip.stream().toList()) {
         entries.put(entry.getName(), zip.getInputStream(entry).readAllBytes());

@@ -30,12 +30,12 @@ class HyperparameterEffectsTest {
     assertThat(dropping.predict(batch)).isEqualTo(whole.predict(batch));
     learn(dropping, 3);
     learn(whole, 3);
-    assertThat(dropping.parameterHash()).isNotEqualTo(whole.parameterHash());
+    assertThat(ParameterHash.of(dropping)).isNotEqualTo(ParameterHash.of(whole));
     assertThat(dropping.predict(batch)).isEqualTo(dropping.predict(batch));
 
     Network again = network(model, dropout);
     learn(again, 3);
-    assertThat(again.parameterHash()).isEqualTo(dropping.parameterHash());
+    assertThat(ParameterHash.of(again)).isEqualTo(ParameterHash.of(dropping));
   }
 
   @ParameterizedTest

@@ -27,11 +27,11 @@ class ModelFileTest {
     TrainedModel model = trained(type);
     Path file = folder.resolve("model.zip");
 
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
     TrainedModel read = ModelFile.read(file);
 
     List<byte[]> items = List.of(new byte[784], item(1), item(2));
-    assertThat(read.predict(items)).isDeepEqualTo(model.predict(items));
+    assertThat(TestModels.predict(read, items)).isDeepEqualTo(TestModels.predict(model, items));
     assertThat(read.provenance()).isEqualTo(model.provenance());
     assertThat(read.network().state().updater()).isEqualTo(model.network().state().updater());
   }
@@ -42,7 +42,7 @@ class ModelFileTest {
     TrainedModel model = trained(type);
     Path file = folder.resolve("model.zip");
 
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
     MultiLayerNetwork plain = ModelSerializer.restoreMultiLayerNetwork(file.toFile(), true);
 
     assertThat(plain.params().data().asFloat()).isEqualTo(model.network().parameters());
@@ -56,8 +56,8 @@ class ModelFileTest {
     Path first = folder.resolve("first.zip");
     Path second = folder.resolve("second.zip");
 
-    ModelFile.write(trained(ModelType.LSTM), first);
-    ModelFile.write(trained(ModelType.LSTM), second);
+    TestModels.write(trained(ModelType.LSTM), first);
+    TestModels.write(trained(ModelType.LSTM), second);
 
     assertThat(first).hasSameBinaryContentAs(second);
   }
@@ -65,7 +65,7 @@ class ModelFileTest {
   @Test
   void storesEntriesUncompressed() throws IOException {
     Path file = folder.resolve("model.zip");
-    ModelFile.write(trained(ModelType.LSTM), file);
+    TestModels.write(trained(ModelType.LSTM), file);
 
     try (ZipFile zip = new ZipFile(file.toFile())) {
       assertThat(zip.stream()).hasSize(6).allMatch(e -> e.getMethod() == ZipEntry.STORED);
@@ -95,6 +95,9 @@ class ModelFileTest {
         1,
         3,
         SoftwareVersions.current(),
+        null,
+        null,
+        null,
         null);
   }
 

@@ -52,7 +52,10 @@ class ModelProvenanceTest {
             0,
             0,
             SoftwareVersions.current(),
-            preparation);
+            preparation,
+            null,
+            null,
+            null);
 
     assertThatIllegalArgumentException().isThrownBy(provenance::layout);
   }

@@ -54,14 +54,14 @@ class ModelReadmeTest {
   void theProgramInTheReadmePredictsTheSameAsTheModel(ModelType type) throws Exception {
     TrainedModel model = ModelFileTest.trained(type);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
     byte[] item = stripes();
     Path picture = picture(item);
 
     Path program = program(file);
     String said = plainJava(1, program, file, picture).get(0);
 
-    float[] expected = model.predict(List.of(item))[0];
+    float[] expected = TestModels.predict(model, List.of(item))[0];
     int best = 0;
     for (int i = 1; i < expected.length; i++) {
       best = expected[i] > expected[best] ? i : best;
@@ -106,7 +106,7 @@ class ModelReadmeTest {
     TrainedModel model =
         new TrainedModel(List.of(first.network(), second), first.provenance().withTemperature(0.6));
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
     List<Map<String, String>> rows = new ArrayList<>();
     rows.add(row("22", "1.234,50 €", "female", "yes", "24.12.2001", "17:30", "c85", "C85"));
     rows.add(row("", "-5", "MALE", "no", "1.2.1999 08:15:30", "", "", ""));
@@ -210,7 +210,7 @@ class ModelReadmeTest {
     PicturePreparation preparation = new PicturePreparation(PicturePreparation.Fit.PAD);
     TrainedModel model = untrained(shape, preparation);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
     Path wide = colours(53, 19);
     Path small = colours(5, 7);
 
@@ -228,7 +228,8 @@ class ModelReadmeTest {
               preparation,
               PictureUse.Invert.AUTO,
               PictureUse.Fit.AUTO);
-      assertPrediction(said.get(pictures.indexOf(picture)), model.predict(List.of(item.item()))[0]);
+      assertPrediction(
+          said.get(pictures.indexOf(picture)), TestModels.predict(model, List.of(item.item()))[0]);
     }
   }
 
@@ -299,7 +300,10 @@ class ModelReadmeTest {
             1,
             3,
             SoftwareVersions.current(),
-            preparation);
+            preparation,
+            null,
+            null,
+            null);
     return new TrainedModel(
         Network.initialise(provenance.layout(), provenance.hyperparameters()), provenance);
   }

@@ -105,16 +105,17 @@ class NetworkTest {
     network.release();
 
     assertThat(arrays).allMatch(INDArray::wasClosed);
-    assertThatThrownBy(network::parameterHash).hasMessage("the network was released");
+    assertThatThrownBy(network::parameters).hasMessage("the network was released");
   }
 
   @Test
   void acceptsZeroAsASeed() {
     NetworkLayout layout = RandomBatches.mnist(ModelType.LSTM);
 
-    assertThat(Network.initialise(layout, RandomBatches.settings(0.001, 0)).parameterHash())
-        .isEqualTo(Network.initialise(layout, RandomBatches.settings(0.001, 0)).parameterHash())
-        .isNotEqualTo(Network.initialise(layout, RandomBatches.settings(0.001, 1)).parameterHash());
+    assertThat(ParameterHash.of(Network.initialise(layout, RandomBatches.settings(0.001, 0))))
+        .isEqualTo(ParameterHash.of(Network.initialise(layout, RandomBatches.settings(0.001, 0))))
+        .isNotEqualTo(
+            ParameterHash.of(Network.initialise(layout, RandomBatches.settings(0.001, 1))));
   }
 
   @ParameterizedTest
@@ -150,6 +151,6 @@ class NetworkTest {
       // Some batches are smaller, as at the end of an epoch.
       network.learn(RandomBatches.batch(network, i % 3 == 2 ? 5 : ITEMS, i));
     }
-    return network.parameterHash();
+    return ParameterHash.of(network);
   }
 }

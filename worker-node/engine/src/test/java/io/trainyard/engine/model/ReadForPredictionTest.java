@@ -22,22 +22,22 @@ class ReadForPredictionTest {
   void predictsTheSameAsTheFullModel(ModelType type) throws IOException {
     TrainedModel model = ModelFileTest.trained(type);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
 
     TrainedModel read = ModelFile.readForPrediction(file);
 
-    assertThat(read.predict(ITEMS)).isDeepEqualTo(model.predict(ITEMS));
+    assertThat(TestModels.predict(read, ITEMS)).isDeepEqualTo(TestModels.predict(model, ITEMS));
     read.release();
-    assertThat(model.predict(ITEMS)).hasDimensions(2, 10);
+    assertThat(TestModels.predict(model, ITEMS)).hasDimensions(2, 10);
   }
 
   @Test
   void createsNeitherGradientsNorMoments() throws IOException {
     Path file = folder.resolve("model.zip");
-    ModelFile.write(ModelFileTest.trained(ModelType.CNN), file);
+    TestModels.write(ModelFileTest.trained(ModelType.CNN), file);
 
     TrainedModel read = ModelFile.readForPrediction(file);
-    read.predict(ITEMS);
+    TestModels.predict(read, ITEMS);
 
     assertThat(read.network().dl4j().getFlattenedGradients()).isNull();
     assertThat(read.network().dl4j().getUpdater(false)).isNull();
@@ -47,7 +47,7 @@ class ReadForPredictionTest {
   void readsParametersWithoutBuildingANetwork() throws IOException {
     TrainedModel model = ModelFileTest.trained(ModelType.LSTM);
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
 
     ModelParameters read = ModelFile.readParameters(file);
 

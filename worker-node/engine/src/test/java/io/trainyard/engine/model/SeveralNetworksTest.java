@@ -31,11 +31,12 @@ class SeveralNetworksTest {
   void answersWithTheMeanOfItsNetworks() {
     double[] alone =
         model.networks().stream()
-            .mapToDouble(one -> new TrainedModel(one, model.provenance()).predict(ITEMS)[1][4])
+            .mapToDouble(
+                one -> TestModels.predict(new TrainedModel(one, model.provenance()), ITEMS)[1][4])
             .toArray();
 
     assertThat(alone).doesNotHaveDuplicates();
-    assertThat((double) model.predict(ITEMS)[1][4])
+    assertThat((double) TestModels.predict(model, ITEMS)[1][4])
         .isCloseTo((alone[0] + alone[1] + alone[2]) / 3, within(1e-6));
   }
 
@@ -45,9 +46,10 @@ class SeveralNetworksTest {
     Path file = written(calibrated);
 
     assertThat(ModelFile.check(file).networkCount()).isEqualTo(3);
-    assertThat(ModelFile.read(file).predict(ITEMS)).isDeepEqualTo(calibrated.predict(ITEMS));
-    assertThat(ModelFile.readForPrediction(file).predict(ITEMS))
-        .isDeepEqualTo(calibrated.predict(ITEMS));
+    assertThat(TestModels.predict(ModelFile.read(file), ITEMS))
+        .isDeepEqualTo(TestModels.predict(calibrated, ITEMS));
+    assertThat(TestModels.predict(ModelFile.readForPrediction(file), ITEMS))
+        .isDeepEqualTo(TestModels.predict(calibrated, ITEMS));
     assertThat(ModelFile.readState(file, 2).parameters().toArray())
         .isEqualTo(model.networks().get(2).parameters());
   }
@@ -92,7 +94,7 @@ class SeveralNetworksTest {
 
   private Path written(TrainedModel content) throws IOException {
     Path file = folder.resolve("model.zip");
-    ModelFile.write(content, file);
+    TestModels.write(content, file);
     return file;
   }
 

@@ -46,7 +46,7 @@ class ThreadCountTest {
           network.learn(RandomBatches.batch(network, items, items));
         }
         float[] answers = network.predict(RandomBatches.batch(network, 150, 1));
-        return network.parameterHash() + Arrays.hashCode(answers);
+        return ParameterHash.of(network) + Arrays.hashCode(answers);
       } finally {
         network.release();
         before.install();

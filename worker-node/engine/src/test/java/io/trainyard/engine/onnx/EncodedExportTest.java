@@ -16,6 +16,7 @@ import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.Prototypes;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.table.export.ColumnInputs;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ class EncodedExportTest {
     EncodedSample sample = EncodedSample.row(Encoder.MINILM.key(), List.of());
     Path stored = folder.resolve("stored.zip");
     Path download = folder.resolve("download.zip");
-    ModelFile.write(sample.model(), stored);
+    TestModels.write(sample.model(), stored);
 
     try (OutputStream out = Files.newOutputStream(download)) {
       ModelWithEncoder.write(stored, sample.preparation(), weights, out);
@@ -116,7 +117,7 @@ class EncodedExportTest {
             new NumberLabel.Targets(0, 100, null, 50, 5));
     EncodedSample sample = EncodedSample.photo(Encoder.DINOV2_SMALL, folder, weight);
     Path stored = folder.resolve("stored.zip");
-    ModelFile.write(sample.model(), stored);
+    TestModels.write(sample.model(), stored);
 
     sample.exportTo(folder, weights);
     String printed = ExampleRuns.java(folder, "onnxruntime", "photo.png");

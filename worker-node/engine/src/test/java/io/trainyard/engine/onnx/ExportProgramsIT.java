@@ -12,6 +12,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.engine.encoder.PublishedWeights;
 import io.trainyard.engine.encoder.WeightsSource;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ColumnInputs;
 import java.awt.image.BufferedImage;
@@ -89,7 +90,7 @@ class ExportProgramsIT {
         PredictionItem.of(
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.WHOLE)
             .item();
-    assertAnswers(model, model.predict(List.of(item))[0], 2e-3, List.of("picture.png"));
+    assertAnswers(model, TestModels.predict(model, List.of(item))[0], 2e-3, List.of("picture.png"));
   }
 
   /** The programs scale with other libraries, so the pixels are only nearly the same. */
@@ -111,7 +112,7 @@ class ExportProgramsIT {
         PredictionItem.of(
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
             .item();
-    assertAnswers(model, model.predict(List.of(item))[0], 2e-2, List.of("picture.png"));
+    assertAnswers(model, TestModels.predict(model, List.of(item))[0], 2e-2, List.of("picture.png"));
   }
 
   private void assertAnswers(

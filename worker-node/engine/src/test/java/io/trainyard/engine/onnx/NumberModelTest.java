@@ -20,13 +20,16 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.checkpoint.CheckpointFile;
+import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.ParameterHash;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.train.RunningTraining;
-import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -107,7 +110,7 @@ class NumberModelTest {
   private static TrainingOutcome.Finished train(TrainingJob job, TrainingListener listener)
       throws IOException {
     return (TrainingOutcome.Finished)
-        new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+        new Trainer(System::nanoTime).train(job, listener, () -> false, SteeringSource.none());
   }
 
   private static double price(double size, Random noise) {
@@ -146,7 +149,7 @@ class NumberModelTest {
 
   @Test
   void theRangeOfTheStoredModelHoldsNineInTen(@TempDir Path folder) throws IOException {
-    ModelFile.write(model, folder.resolve("model.zip"));
+    TestModels.write(model, folder.resolve("model.zip"));
     TrainedModel stored = ModelFile.readForPrediction(folder.resolve("model.zip"));
     Random random = new Random(4);
 
@@ -167,7 +170,7 @@ class NumberModelTest {
 
   @Test
   void resumesFromACheckpointToTheSameModel() throws IOException {
-    TrainingCheckpoint read = CheckpointFile.read(checkpoint.toByteArray());
+    TrainingCheckpoint read = Checkpoints.read(checkpoint.toByteArray());
     read.checkFits("run", submitted);
 
     TrainingOutcome.Finished resumed =
@@ -175,7 +178,7 @@ class NumberModelTest {
 
     assertThat(read.provenance().margin()).isLessThan(1);
     assertThat(resumed.best()).isPresent().isEqualTo(finished.best());
-    assertThat(resumed.network().parameterHash()).isEqualTo(finished.network().parameterHash());
+    assertThat(ParameterHash.of(resumed.network())).isEqualTo(ParameterHash.of(finished.network()));
   }
 
   private void exportTo(Path folder) throws IOException {
@@ -205,7 +208,7 @@ class NumberModelTest {
 
   @Test
   void theProgramInTheModelFilePrintsTheSameNumbers(@TempDir Path folder) throws Exception {
-    ModelFile.write(model, folder.resolve("model.zip"));
+    TestModels.write(model, folder.resolve("model.zip"));
     ExampleRuns.unpack(folder.resolve("model.zip"), folder);
 
     String readme = Files.readString(folder.resolve("README.md"));

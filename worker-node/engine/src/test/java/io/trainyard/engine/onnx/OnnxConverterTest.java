@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ class OnnxConverterTest {
             new PicturePreparation(PicturePreparation.Fit.PAD),
             Map.of("pictures", pictures(shape, items)));
 
-    answers.assertLike(model.predict(items), model);
+    answers.assertLike(TestModels.predict(model, items), model);
   }
 
   private static OnnxTensor pictures(ItemShape shape, List<byte[]> items) throws Exception {

@@ -11,6 +11,7 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ColumnInputs;
 import java.awt.image.BufferedImage;
@@ -82,7 +83,7 @@ class OnnxPackageTest {
             .item();
     ExampleRuns.assertAnswer(
         ExampleRuns.java(folder, "onnxruntime", "picture.png"),
-        model.predict(List.of(item))[0],
+        TestModels.predict(model, List.of(item))[0],
         model);
   }
 

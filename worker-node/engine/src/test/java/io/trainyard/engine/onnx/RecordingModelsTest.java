@@ -21,6 +21,7 @@ import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.recording.export.RecordingExport;
 import io.trainyard.engine.train.TrainingJob;
@@ -114,7 +115,7 @@ class RecordingModelsTest {
 
   private SafeguardedModel stored(ModelType type) throws IOException {
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model(type), file);
+    TestModels.write(model(type), file);
     return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
@@ -171,7 +172,7 @@ class RecordingModelsTest {
 
   @Test
   void theProgramInTheFileOfAnLstmWorksWithPlainDl4j() throws Exception {
-    ModelFile.write(model(ModelType.LSTM), folder.resolve("model.zip"));
+    TestModels.write(model(ModelType.LSTM), folder.resolve("model.zip"));
     ExampleRuns.unpack(folder.resolve("model.zip"), folder);
     String readme = Files.readString(folder.resolve("README.md"));
     int start = readme.indexOf("public class");

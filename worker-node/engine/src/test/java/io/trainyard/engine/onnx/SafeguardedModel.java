@@ -13,13 +13,16 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.TrainingJob;
@@ -62,7 +65,7 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
     List<HeldOutAnswer> heldOut =
         Collections.nCopies(8, new HeldOutAnswer(Split.VALIDATION, 0, 0, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
-    ModelFile.write(Safeguards.addTo(both, job, heldOut, () -> {}), file);
+    TestModels.write(Safeguards.addTo(both, job, heldOut, () -> {}), file);
     return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
   }
 
@@ -75,7 +78,9 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
       }
     }
     return new InMemorySplitData(
-        List.of(new ChunkCodec(shape, NumberFormat.FLOAT, 2).unpack(raw.array())));
+        List.of(
+            new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+                .unpack(raw.array())));
   }
 
   boolean isUnfamiliar(float[] item) {

@@ -18,13 +18,16 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.checkpoint.CheckpointFile;
+import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.ParameterHash;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.RunningTraining;
-import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -100,7 +103,7 @@ class TabularRecipeTest {
   private static TrainingOutcome.Finished train(TrainingJob job, TrainingListener listener)
       throws IOException {
     return (TrainingOutcome.Finished)
-        new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+        new Trainer(System::nanoTime).train(job, listener, () -> false, SteeringSource.none());
   }
 
   private static InMemorySplitData rows(int count, long seed) {
@@ -152,18 +155,18 @@ class TabularRecipeTest {
         });
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     CheckpointFile.write(TrainingCheckpoint.of("run", 1, submitted, states.get(0)), file);
-    TrainingSnapshot read = CheckpointFile.read(file.toByteArray()).state();
+    TrainingSnapshot read = Checkpoints.read(file.toByteArray()).state();
 
     TrainingOutcome.Finished resumed =
         train(job.resumingFrom(read, List.of()), new TrainingListener() {});
 
-    assertThat(resumed.network().parameterHash()).isEqualTo(finished.network().parameterHash());
+    assertThat(ParameterHash.of(resumed.network())).isEqualTo(ParameterHash.of(finished.network()));
   }
 
   @Test
   void plainDl4jGivesTheSameAnswers(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("model.zip");
-    ModelFile.write(model, file);
+    TestModels.write(model, file);
 
     MultiLayerNetwork plain = ModelSerializer.restoreMultiLayerNetwork(file.toFile(), true);
 

@@ -107,6 +107,9 @@ final class TrainedSamples {
         1,
         ITERATIONS,
         SoftwareVersions.current(),
-        preparation);
+        preparation,
+        null,
+        null,
+        null);
   }
 }

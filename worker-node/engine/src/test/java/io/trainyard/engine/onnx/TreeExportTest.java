@@ -15,9 +15,10 @@ import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.LocalTrees;
-import io.trainyard.engine.train.StopSignal;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -68,11 +69,12 @@ class TreeExportTest {
         TrainedSamples.provenance(ModelType.MLP, shape, 2, TABLE, SETTINGS);
     TrainingJob job = TrainingJob.of(provenance.layout(), SETTINGS, rows, rows, rows);
     TrainingOutcome networks =
-        new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
+        new Trainer(System::nanoTime)
+            .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     TrainingOutcome.Finished all = LocalTrees.addTo((TrainingOutcome.Finished) networks, job);
     TrainedModel trained = new TrainedModel(all.networks(), provenance).withTrees(all.trees());
     model = Safeguards.addTo(trained, job, all.heldOut(), () -> {});
-    ModelFile.write(model, file());
+    TestModels.write(model, file());
   }
 
   private Path file() {

@@ -14,7 +14,6 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
-import io.trainyard.data.table.TableDatasetReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +47,7 @@ record BenchmarkDataset(
       UploadOptions options =
           new UploadOptions(source.substring(label + 1), null, null, null, null, false, null, 0);
       DatasetFile table = file(Path.of(source.substring(0, label)));
-      return TableDatasetReader.read(
-          table, Optional.empty(), options, staging, LIMITS, HoldOut.NONE);
+      return TableFiles.read(table, Optional.empty(), options, staging, LIMITS, HoldOut.NONE);
     }
     Path path = Path.of(source);
     Optional<IdxFilePaths> idx = idxFiles(path);

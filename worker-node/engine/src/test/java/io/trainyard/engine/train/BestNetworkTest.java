@@ -106,7 +106,7 @@ class BestNetworkTest {
 
   private TrainingOutcome.Finished train(TrainingJob job) throws IOException {
     return (TrainingOutcome.Finished)
-        new Trainer(System::nanoTime).train(job, recorder, StopSignal.none());
+        new Trainer(System::nanoTime).train(job, recorder, () -> false, SteeringSource.none());
   }
 
   private TrainingJob job(Hyperparameters hyperparameters) {

@@ -61,7 +61,8 @@ class ClassWeightsTest {
             held);
     TrainingOutcome.Finished finished =
         (TrainingOutcome.Finished)
-            new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
+            new Trainer(System::nanoTime)
+                .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     List<Integer> rare = finished.test().confusion().get(1);
     return (double) rare.get(1) / rare.stream().mapToInt(Integer::intValue).sum();
   }

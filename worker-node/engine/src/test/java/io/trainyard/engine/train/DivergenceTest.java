@@ -77,7 +77,8 @@ class DivergenceTest implements TrainingListener {
     TrainingJob job = SmallJobs.of(3_200, new Hyperparameters(3, 16, rate, 1));
     TrainingOutcome.Stopped paused =
         (TrainingOutcome.Stopped)
-            new Trainer(System::nanoTime).train(job, this, () -> iterations >= 100);
+            new Trainer(System::nanoTime)
+                .train(job, this, () -> iterations >= 100, SteeringSource.none());
 
     TrainingOutcome.Diverged diverged = diverged(job);
 
@@ -177,7 +178,8 @@ class DivergenceTest implements TrainingListener {
     TrainingJob job = steered(job(3, 0.01, Map.of()), explosion);
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
-            new Trainer(System::nanoTime).train(job, this, () -> iterations >= pause);
+            new Trainer(System::nanoTime)
+                .train(job, this, () -> iterations >= pause, SteeringSource.none());
 
     TrainingOutcome.Diverged diverged =
         diverged(job.resumingFrom(stopped.training().copyState(), job.recordedSteering()));
@@ -213,11 +215,7 @@ class DivergenceTest implements TrainingListener {
   private TrainingOutcome train(TrainingJob job, int workers) throws IOException {
     return new Trainer(System::nanoTime)
         .train(
-            job,
-            this,
-            StopSignal.none(),
-            SteeringSource.none(),
-            SmallJobs.absentHelpers(job, workers));
+            job, this, () -> false, SteeringSource.none(), SmallJobs.absentHelpers(job, workers));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.SoftwareVersions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class FoldContents {
   }
 
   static List<String> hashes(List<Network> networks) {
-    return networks.stream().map(Network::parameterHash).toList();
+    return networks.stream().map(ParameterHash::of).toList();
   }
 
   static Batch item(SplitData split, long index, Network network) throws IOException {
@@ -62,6 +63,9 @@ final class FoldContents {
             0,
             0,
             SoftwareVersions.current(),
+            null,
+            null,
+            null,
             null);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CheckpointFile.write(TrainingCheckpoint.of("run", 1, submitted, state), bytes);

@@ -17,8 +17,10 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.checkpoint.CheckpointFile;
+import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import java.io.ByteArrayInputStream;
@@ -53,7 +55,7 @@ class FoldTrainingTest implements TrainingListener {
     TrainingOutcome.Finished finished = finish(job(Map.of()));
 
     assertThat(finished.networks())
-        .extracting(Network::parameterHash)
+        .extracting(ParameterHash::of)
         .hasSize(3)
         .doesNotHaveDuplicates();
     assertThat(epochs).extracting(EpochReport::epoch).containsExactly(1, 2, 3, 4, 5, 6);
@@ -131,7 +133,7 @@ class FoldTrainingTest implements TrainingListener {
     TrainingOutcome outcome =
         train(
             job,
-            StopSignal.none(),
+            () -> false,
             (open, stopped) -> learner.learn(List.of(open.get(open.size() - 1)), stopped));
 
     assertThat(fingerprint((TrainingOutcome.Finished) outcome)).isEqualTo(expected);
@@ -159,7 +161,7 @@ class FoldTrainingTest implements TrainingListener {
     TrainingOutcome stopped =
         train(job, () -> asked.incrementAndGet() > steps, FoldWorkers.only(learner(job)));
     TrainingSnapshot state =
-        CheckpointFile.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
+        Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
             .state();
 
     assertThat(stopped.iteration()).isBetween(1L, 35L);
@@ -182,7 +184,7 @@ class FoldTrainingTest implements TrainingListener {
             FoldWorkers.only(learner(job)));
     new ComputeThreads(1).install().close();
     TrainingSnapshot state =
-        CheckpointFile.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
+        Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
             .state();
 
     assertThat(fingerprint(finish(job.resumingFrom(state, List.of())))).isEqualTo(expected);
@@ -270,7 +272,7 @@ class FoldTrainingTest implements TrainingListener {
                 : List.of(new HyperparameterRequest(SteerableHyperparameter.LEARNING_RATE, 10, 7));
 
     TrainingOutcome.Diverged diverged =
-        (TrainingOutcome.Diverged) train(job, StopSignal.none(), FoldWorkers.only(learner(job)));
+        (TrainingOutcome.Diverged) train(job, () -> false, FoldWorkers.only(learner(job)));
 
     TrainingOutcome.KeptNetwork kept = diverged.kept().orElseThrow();
     assertThat(diverged.iteration()).isGreaterThan(12);
@@ -278,8 +280,8 @@ class FoldTrainingTest implements TrainingListener {
     assertThat(kept.state().network().parameters())
         .isEqualTo(copies.get((int) kept.iteration() / 6 - 1).network().parameters());
     TrainingJob resumed =
-        job.resumingFrom(CheckpointFile.read(file(job, kept.state())).state(), List.of());
-    assertThat(train(resumed, StopSignal.none(), FoldWorkers.only(learner(job))))
+        job.resumingFrom(Checkpoints.read(file(job, kept.state())).state(), List.of());
+    assertThat(train(resumed, () -> false, FoldWorkers.only(learner(job))))
         .isInstanceOfSatisfying(
             TrainingOutcome.Diverged.class,
             again -> assertThat(again.iteration()).isEqualTo(diverged.iteration()));
@@ -351,7 +353,7 @@ class FoldTrainingTest implements TrainingListener {
   }
 
   private TrainingOutcome.Finished finish(TrainingJob job) throws IOException {
-    return (TrainingOutcome.Finished) train(job, StopSignal.none(), FoldWorkers.only(learner(job)));
+    return (TrainingOutcome.Finished) train(job, () -> false, FoldWorkers.only(learner(job)));
   }
 
   private TrainingOutcome train(TrainingJob job, StopSignal stop, FoldWorkers workers)

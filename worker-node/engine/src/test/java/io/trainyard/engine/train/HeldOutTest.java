@@ -19,7 +19,11 @@ class HeldOutTest {
     TrainingOutcome.Finished finished =
         (TrainingOutcome.Finished)
             new Trainer(System::nanoTime)
-                .train(SmallJobs.of(300, settings), new TrainingListener() {}, StopSignal.none());
+                .train(
+                    SmallJobs.of(300, settings),
+                    new TrainingListener() {},
+                    () -> false,
+                    SteeringSource.none());
 
     assertThat(accuracy(finished, Split.TEST)).isEqualTo(finished.test().score().value());
     assertThat(accuracy(finished, Split.VALIDATION))

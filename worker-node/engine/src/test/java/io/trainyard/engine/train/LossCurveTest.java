@@ -23,7 +23,7 @@ class LossCurveTest implements TrainingListener {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void anyNumberOfWorkersHasTheSamePointsAndLosesNoIteration(int workers) throws IOException {
-    train(500 * 4 + 1, workers, StopSignal.none());
+    train(500 * 4 + 1, workers, () -> false);
 
     assertThat(points)
         .extracting(IterationReport::iteration)
@@ -36,7 +36,7 @@ class LossCurveTest implements TrainingListener {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void aFewIterationsHaveACurveWithoutAPointForTheLastItem(int workers) throws IOException {
-    train(4 * 4 + 1, workers, StopSignal.none());
+    train(4 * 4 + 1, workers, () -> false);
 
     assertThat(points).extracting(IterationReport::iteration).containsExactly(1L, 2L, 3L, 5L);
   }

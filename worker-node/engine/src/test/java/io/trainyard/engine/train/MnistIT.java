@@ -82,7 +82,8 @@ class MnistIT {
             samples(test));
     TrainingOutcome.Finished finished =
         (TrainingOutcome.Finished)
-            new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
+            new Trainer(System::nanoTime)
+                .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     LOG.atWarn()
         .addKeyValue("model", model)
         .addKeyValue("accuracy", finished.test().score().value())

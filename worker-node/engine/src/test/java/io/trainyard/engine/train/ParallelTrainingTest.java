@@ -10,6 +10,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.train.LocalHelpers.Behaviour;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -191,11 +192,7 @@ class ParallelTrainingTest {
         };
 
     trainer.train(
-        job,
-        listener,
-        StopSignal.none(),
-        SteeringSource.none(),
-        helpers(job, 2, Behaviour.ANSWERS));
+        job, listener, () -> false, SteeringSource.none(), helpers(job, 2, Behaviour.ANSWERS));
 
     assertThat(repeated).containsExactly(recorded);
   }
@@ -236,8 +233,7 @@ class ParallelTrainingTest {
   private TrainingOutcome.Finished train(TrainingJob job, HelperWorkers helpers)
       throws IOException {
     return (TrainingOutcome.Finished)
-        trainer.train(
-            job, new TrainingListener() {}, StopSignal.none(), SteeringSource.none(), helpers);
+        trainer.train(job, new TrainingListener() {}, () -> false, SteeringSource.none(), helpers);
   }
 
   private static LocalHelpers helpers(TrainingJob job, int shares, Behaviour behaviour) {
@@ -245,7 +241,7 @@ class ParallelTrainingTest {
   }
 
   private static String hash(TrainingOutcome.Finished outcome) {
-    return outcome.network().parameterHash();
+    return ParameterHash.of(outcome.network());
   }
 
   private TrainingJob job(ModelType model) {

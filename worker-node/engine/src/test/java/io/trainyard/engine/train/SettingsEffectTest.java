@@ -103,7 +103,7 @@ class SettingsEffectTest {
     NetworkLayout layout = NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters);
     TrainingJob job = TrainingJob.of(layout, hyperparameters, training, held, held);
     return (TrainingOutcome.Finished)
-        new Trainer(System::nanoTime).train(job, listener, StopSignal.none());
+        new Trainer(System::nanoTime).train(job, listener, () -> false, SteeringSource.none());
   }
 
   private static NetworkLayout layout(Map<String, Object> settings) {

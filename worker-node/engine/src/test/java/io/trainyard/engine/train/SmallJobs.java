@@ -1,10 +1,13 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,6 +57,10 @@ final class SmallJobs {
       random.nextBytes(item);
       raw.putShort((short) classOf.applyAsInt(item[0] & 0xFF)).put(item);
     }
-    return new InMemorySplitData(List.of(new ChunkCodec(SHAPE, classes).unpack(raw.array())));
+    return new InMemorySplitData(
+        List.of(
+            new ChunkCodec(
+                    SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(classes))
+                .unpack(raw.array())));
   }
 }

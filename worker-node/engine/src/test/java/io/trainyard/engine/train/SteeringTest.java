@@ -178,7 +178,7 @@ class SteeringTest {
   }
 
   private TrainingOutcome.Finished train(int epochs) throws IOException {
-    return train(epochs, StopSignal.none());
+    return train(epochs, () -> false);
   }
 
   private TrainingOutcome.Finished train(int epochs, StopSignal stop) throws IOException {

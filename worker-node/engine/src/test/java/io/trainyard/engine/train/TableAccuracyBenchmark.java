@@ -9,7 +9,6 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
-import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +42,7 @@ final class TableAccuracyBenchmark {
     UploadOptions options = new UploadOptions(label, null, null, null, null, false, null, 0);
     String name = String.valueOf(file.getFileName());
     try (ParsedDataset table =
-        TableDatasetReader.read(
+        TableFiles.read(
             new DatasetFile(file, name),
             Optional.empty(),
             options,
@@ -121,7 +120,8 @@ final class TableAccuracyBenchmark {
             ChunkedSplits.inMemory(rows, LongStream.empty().iterator()),
             ChunkedSplits.inMemory(rows, rows(folds, fold, true)));
     TrainingOutcome outcome =
-        new Trainer(System::nanoTime).train(job, new TrainingListener() {}, StopSignal.none());
+        new Trainer(System::nanoTime)
+            .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     return ((TrainingOutcome.Finished) outcome).test().score().value();
   }
 

@@ -54,7 +54,7 @@ final class ThreadCountBenchmark {
       threads.install();
       long start = System.nanoTime();
       new Trainer(System::nanoTime)
-          .train(job, new TrainingListener() {}, StopSignal.none(), SteeringSource.none())
+          .train(job, new TrainingListener() {}, () -> false, SteeringSource.none())
           .release();
       return (System.nanoTime() - start) / 1e9;
     } catch (IOException e) {

@@ -10,6 +10,7 @@ import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.model.ParameterHash;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ class TrainerTest {
     RecordingListener listener = new RecordingListener();
 
     TrainingOutcome outcome =
-        trainer.train(job(ModelType.MLP, 2, 0.001), listener, StopSignal.none());
+        trainer.train(job(ModelType.MLP, 2, 0.001), listener, () -> false, SteeringSource.none());
 
     assertThat(listener.steps).isEqualTo(LongStream.rangeClosed(1, 16).boxed().toList());
     assertThat(listener.iterations)
@@ -75,7 +76,8 @@ class TrainerTest {
   private double testSeconds(InMemorySplitData validation) throws IOException {
     Hyperparameters settings = new Hyperparameters(1, 32, 0.001, 5);
     TrainingJob job = TrainingJob.of(layout(ModelType.MLP), settings, training, validation, held);
-    TrainingOutcome outcome = trainer.train(job, new RecordingListener(), StopSignal.none());
+    TrainingOutcome outcome =
+        trainer.train(job, new RecordingListener(), () -> false, SteeringSource.none());
     return ((TrainingOutcome.Finished) outcome).phaseTimes().test();
   }
 
@@ -84,7 +86,11 @@ class TrainerTest {
     RecordingListener listener = new RecordingListener();
 
     TrainingOutcome outcome =
-        trainer.train(job(ModelType.MLP, 2, 0.001), listener, () -> listener.steps.size() == 5);
+        trainer.train(
+            job(ModelType.MLP, 2, 0.001),
+            listener,
+            () -> listener.steps.size() == 5,
+            SteeringSource.none());
 
     assertThat(outcome).isInstanceOf(TrainingOutcome.Stopped.class);
     assertThat(outcome.iteration()).isEqualTo(5);
@@ -97,7 +103,8 @@ class TrainerTest {
             job(ModelType.MLP, 1, 0.001)
                 .resumingFrom(TrainingSnapshot.ofTrainedNetwork(spoiled(0)), List.of()),
             new RecordingListener(),
-            StopSignal.none());
+            () -> false,
+            SteeringSource.none());
 
     assertThat(outcome)
         .isInstanceOfSatisfying(
@@ -121,7 +128,7 @@ class TrainerTest {
         };
 
     TrainingOutcome outcome =
-        trainer.train(job(ModelType.MLP, 2, 0.001), spoiling, StopSignal.none());
+        trainer.train(job(ModelType.MLP, 2, 0.001), spoiling, () -> false, SteeringSource.none());
 
     assertThat(outcome)
         .isEqualTo(new TrainingOutcome.Diverged(8, Double.NaN, 0.001, Optional.empty()));
@@ -131,15 +138,22 @@ class TrainerTest {
   @EnumSource(ModelType.class)
   void resumedTrainingEndsWithTheSameParameters(ModelType model) throws IOException {
     String whole =
-        hash(trainer.train(job(model, 2, 0.001), new RecordingListener(), StopSignal.none()));
+        hash(
+            trainer.train(
+                job(model, 2, 0.001), new RecordingListener(), () -> false, SteeringSource.none()));
     RecordingListener listener = new RecordingListener();
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
-            trainer.train(job(model, 2, 0.001), listener, () -> listener.steps.size() == 11);
+            trainer.train(
+                job(model, 2, 0.001),
+                listener,
+                () -> listener.steps.size() == 11,
+                SteeringSource.none());
 
     TrainingJob rest = job(model, 2, 0.001).resumingFrom(stopped.training().copyState(), List.of());
 
-    assertThat(hash(trainer.train(rest, new RecordingListener(), StopSignal.none())))
+    assertThat(
+            hash(trainer.train(rest, new RecordingListener(), () -> false, SteeringSource.none())))
         .isEqualTo(whole);
   }
 
@@ -149,7 +163,10 @@ class TrainerTest {
         TrainingJob.of(
             layout(ModelType.MLP), new Hyperparameters(1, 65_536, 0.001, 5), training, held, held);
 
-    assertThat(trainer.train(job, new RecordingListener(), StopSignal.none()).iteration())
+    assertThat(
+            trainer
+                .train(job, new RecordingListener(), () -> false, SteeringSource.none())
+                .iteration())
         .isEqualTo(1);
   }
 
@@ -164,7 +181,7 @@ class TrainerTest {
             new InMemorySplitData(List.of()),
             held);
 
-    trainer.train(job, listener, StopSignal.none());
+    trainer.train(job, listener, () -> false, SteeringSource.none());
 
     assertThat(listener.epochs.get(0).validation()).isEmpty();
   }
@@ -178,7 +195,7 @@ class TrainerTest {
   }
 
   private static String hash(TrainingOutcome outcome) {
-    return ((TrainingOutcome.Finished) outcome).network().parameterHash();
+    return ParameterHash.of(((TrainingOutcome.Finished) outcome).network());
   }
 
   private TrainingJob job(ModelType model, int epochs, double learningRate) {

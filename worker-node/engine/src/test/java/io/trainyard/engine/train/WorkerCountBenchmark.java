@@ -59,8 +59,7 @@ final class WorkerCountBenchmark {
         new LocalHelpers(job, round -> workers, List.of(LocalHelpers.Behaviour.TAKES_NOTHING));
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)
-            .train(
-                job, new TrainingListener() {}, StopSignal.none(), SteeringSource.none(), absent);
+            .train(job, new TrainingListener() {}, () -> false, SteeringSource.none(), absent);
     outcome.release();
     return outcome instanceof TrainingOutcome.Finished finished
         ? finished.test().score().value()

@@ -16,10 +16,6 @@ import java.time.Duration;
 public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(250);
 
-  public RedisSettings(URI uri) {
-    this(uri, DEFAULT_TIMEOUT, false);
-  }
-
   /** The address for the Redis client, with this timeout for commands. */
   public RedisURI address(Duration commandTimeout) {
     RedisURI address = RedisURI.create(uri);

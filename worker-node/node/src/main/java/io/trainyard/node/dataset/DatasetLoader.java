@@ -63,17 +63,12 @@ public final class DatasetLoader implements AutoCloseable {
   }
 
   /**
-   * Loads a dataset. Blocking.
+   * Loads a dataset; the policy sends each request for a chunk, also during streaming. Blocking.
    *
    * @param id the complete id
    * @throws CorruptDatasetException if a stored chunk is damaged
    * @throws TrainyardException if a store is down or the dataset does not exist
    */
-  public LoadedDataset load(String id, LoadProgressListener progress) {
-    return load(id, progress, ChunkReadRetryPolicy.NO_RETRY);
-  }
-
-  /** Loads a dataset; the policy sends each request for a chunk, also during streaming. */
   public LoadedDataset load(
       String id, LoadProgressListener progress, ChunkReadRetryPolicy retryPolicy) {
     DatasetManifest manifest = retryPolicy.call(() -> manifest(id));

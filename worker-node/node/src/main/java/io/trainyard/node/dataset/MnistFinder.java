@@ -33,11 +33,6 @@ public final class MnistFinder {
   private final List<URI> mirrors;
   private final Downloader downloader;
 
-  /** Uses no proxy. */
-  public MnistFinder(Optional<Path> folder, Path cache, List<URI> mirrors) {
-    this(folder, cache, mirrors, new Downloader(Map.of()));
-  }
-
   /**
    * @param folder a folder of the user that may have the files
    * @param cache a folder for downloads

@@ -17,10 +17,6 @@ public record StagingConfig(Path folder, long minFreeBytes, FreeSpace freeSpace)
     long freeBytes(Path folder) throws IOException;
   }
 
-  public StagingConfig(Path folder) {
-    this(folder, DEFAULT_MIN_FREE_BYTES);
-  }
-
   public StagingConfig(Path folder, long minFreeBytes) {
     // FileStore needs a mount point, which does not exist after a chroot.
     this(folder, minFreeBytes, of -> of.toFile().getUsableSpace());

@@ -36,14 +36,4 @@ public record DatasetUpload(String name, Content content, UploadOptions options,
     /** A zip archive with a folder of pictures for each class and, optionally, one for testing. */
     record Pictures(UploadedFile archive, @Nullable UploadedFile test) implements Content {}
   }
-
-  public static DatasetUpload idx(
-      String name,
-      Path trainImages,
-      Path trainLabels,
-      @Nullable Path testImages,
-      @Nullable Path testLabels) {
-    Content files = new Content.Idx(trainImages, trainLabels, testImages, testLabels, "");
-    return new DatasetUpload(name, files, UploadOptions.NONE);
-  }
 }

@@ -37,11 +37,7 @@ final class WeightsFetch {
      * @param retry set between two tries of a download
      */
     record Working(EncoderView.State state, long doneBytes, @Nullable DownloadRetry retry)
-        implements Status {
-      Working(EncoderView.State state, long doneBytes) {
-        this(state, doneBytes, null);
-      }
-    }
+        implements Status {}
 
     record Stored() implements Status {}
 
@@ -181,7 +177,7 @@ final class WeightsFetch {
     return new Download.Progress() {
       @Override
       public void received(long bytes, long of) {
-        update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes));
+        update(new Status.Working(EncoderView.State.DOWNLOADING, before + bytes, null));
       }
 
       @Override
@@ -207,7 +203,7 @@ final class WeightsFetch {
         store.put(
             file.getKey(),
             file.getValue(),
-            bytes -> update(new Status.Working(EncoderView.State.STORING, before + bytes)));
+            bytes -> update(new Status.Working(EncoderView.State.STORING, before + bytes, null)));
       } catch (IOException e) {
         throw WeightsFinder.unreadable(e);
       }
@@ -216,7 +212,7 @@ final class WeightsFetch {
   }
 
   private void report(EncoderView.State state, long doneBytes) throws InterruptedException {
-    if (!update(new Status.Working(state, doneBytes))) {
+    if (!update(new Status.Working(state, doneBytes, null))) {
       throw new InterruptedException("cancelled");
     }
   }

@@ -297,7 +297,10 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         0,
         0,
         SoftwareVersions.current(),
-        DataKinds.preparationOf(manifest));
+        DataKinds.preparationOf(manifest),
+        /* margin= */ null,
+        /* networks= */ null,
+        /* temperature= */ null);
   }
 
   private void logOutcome(SessionOutcome outcome) {

@@ -132,7 +132,7 @@ final class StartingStateFinder {
         if (!model.layout().equals(submitted.layout())) {
           throw new InvalidCheckpointException("is a model with another network than the run's");
         }
-        return model.networkCount() == 1 ? ModelFile.readState(copy) : readFolds(copy, model);
+        return model.networkCount() == 1 ? ModelFile.readState(copy, 0) : readFolds(copy, model);
       } finally {
         Files.delete(copy);
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
@@ -28,6 +30,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -71,14 +74,21 @@ class DatasetLoaderIT {
             table,
             blobs,
             cache,
-            new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
+            new MnistFinder(
+                Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
             new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
             dataset -> List.of(),
             new StagingConfig(folder, 0),
             Clock.systemUTC());
     Path images = IdxFixture.images(folder.resolve("images"), ITEMS, 1);
     Path labels = IdxFixture.labels(folder.resolve("labels"), ITEMS);
-    return datasets.add(DatasetUpload.idx("set", images, labels, null, null)).id();
+    return datasets
+        .add(
+            new DatasetUpload(
+                "set",
+                new DatasetUpload.Content.Idx(images, labels, null, null, ""),
+                UploadOptions.NONE))
+        .id();
   }
 
   @AfterEach
@@ -92,7 +102,8 @@ class DatasetLoaderIT {
   void loadsADatasetFirstFromCassandraThenFromRedis() {
     List<Integer> progress = new ArrayList<>();
 
-    LoadedDataset first = source.load(id, (chunks, total) -> progress.add(chunks));
+    LoadedDataset first =
+        source.load(id, (chunks, total) -> progress.add(chunks), ChunkReadRetryPolicy.NO_RETRY);
 
     int chunks = first.manifest().chunks();
     assertThat(first.training()).isInstanceOf(InMemorySplitData.class);
@@ -104,14 +115,19 @@ class DatasetLoaderIT {
     org.awaitility.Awaitility.await()
         .untilAsserted(
             () ->
-                assertThat(source.load(id, (done, total) -> {}).reads().hits()).isEqualTo(chunks));
+                assertThat(
+                        source
+                            .load(id, (done, total) -> {}, ChunkReadRetryPolicy.NO_RETRY)
+                            .reads()
+                            .hits())
+                    .isEqualTo(chunks));
   }
 
   @Test
   void streamsADatasetAboveTheMemoryLimit() {
     try (DatasetLoader small =
         new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1), folder)) {
-      LoadedDataset loaded = small.load(id, (chunks, total) -> {});
+      LoadedDataset loaded = small.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
 
       assertThat(loaded.training()).isInstanceOf(StreamedSplitData.class);
       assertThat(loaded.reads().misses()).isZero();
@@ -121,11 +137,17 @@ class DatasetLoaderIT {
 
   @Test
   void streamsTheSameItemsAsItHoldsAlthoughItReusesArrays() throws IOException {
-    List<Integer> held = itemHashes(source.load(id, (chunks, total) -> {}).training().inOrder());
+    List<Integer> held =
+        itemHashes(
+            source
+                .load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY)
+                .training()
+                .inOrder());
     Path temporary = folder.resolve("temporary");
     try (DatasetLoader small =
         new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 2), temporary)) {
-      SplitData streamed = small.load(id, (chunks, total) -> {}).training();
+      SplitData streamed =
+          small.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY).training();
 
       assertThat(itemHashes(streamed.inOrder())).isEqualTo(held);
       assertThat(itemHashes(streamed.shuffled(7, 1)).stream().sorted().toList())
@@ -138,7 +160,7 @@ class DatasetLoaderIT {
   void aHelperGetsTheOrderOfTheOwnerUnlessItHasTooLittleMemory() throws IOException {
     try (DatasetLoader small =
         new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 2), folder)) {
-      LoadedDataset owned = small.load(id, (chunks, total) -> {});
+      LoadedDataset owned = small.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
 
       SplitData helped = loadTraining(source, owned.manifest(), 2).orElseThrow();
 
@@ -170,7 +192,8 @@ class DatasetLoaderIT {
                 if (chunks == 1) {
                   services.stopRedis();
                 }
-              });
+              },
+              ChunkReadRetryPolicy.NO_RETRY);
 
       assertThat(loaded.training().items()).isEqualTo(loaded.manifest().training().items());
     } finally {
@@ -187,7 +210,7 @@ class DatasetLoaderIT {
         .execute(
             "UPDATE trainyard.blob_parts SET bytes = 0x01 WHERE blob_id = ? AND part = 0", chunk);
 
-    assertThatThrownBy(() -> source.load(id, (chunks, total) -> {}))
+    assertThatThrownBy(() -> source.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY))
         .isInstanceOf(CorruptDatasetException.class)
         .hasMessageContaining("Chunk 1 of the validation split")
         .hasMessageContaining(chunk);
@@ -201,13 +224,15 @@ class DatasetLoaderIT {
                     id,
                     (chunks, total) -> {
                       throw new IllegalStateException("cancelled");
-                    }))
+                    },
+                    ChunkReadRetryPolicy.NO_RETRY))
         .hasMessage("cancelled");
   }
 
   @Test
   void reportsAMissingDataset() {
-    assertThatThrownBy(() -> source.load("0".repeat(64), (chunks, total) -> {}))
+    assertThatThrownBy(
+            () -> source.load("0".repeat(64), (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY))
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.DATASET_NOT_FOUND));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.DatasetUpload;
@@ -56,7 +57,11 @@ class DatasetNamesIT extends DatasetsServiceFixture {
     StoreAnswer first = datasets.add(plain);
 
     StoreAnswer second =
-        datasets.add(DatasetUpload.idx("other", packed, idx(plain).trainLabels(), null, null));
+        datasets.add(
+            new DatasetUpload(
+                "other",
+                new DatasetUpload.Content.Idx(packed, idx(plain).trainLabels(), null, null, ""),
+                UploadOptions.NONE));
 
     assertThat(second.status()).isEqualTo("present");
     assertThat(second.id()).isEqualTo(first.id());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,7 +67,8 @@ abstract class DatasetsServiceFixture {
         table,
         blobs,
         new BlobCache(redis, blobs, meters),
-        new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
+        new MnistFinder(
+            Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
         new SyntheticDigitDataset(new GeneratedItems(700, 1), new GeneratedItems(100, 2)),
         dataset -> users,
         config,
@@ -103,12 +107,15 @@ abstract class DatasetsServiceFixture {
   }
 
   DatasetUpload upload(String name, int items, long seed) throws IOException {
-    return DatasetUpload.idx(
+    return new DatasetUpload(
         name,
-        IdxFixture.images(folder.resolve("images-" + seed), items, seed),
-        IdxFixture.labels(folder.resolve("labels-" + seed), items),
-        null,
-        null);
+        new DatasetUpload.Content.Idx(
+            IdxFixture.images(folder.resolve("images-" + seed), items, seed),
+            IdxFixture.labels(folder.resolve("labels-" + seed), items),
+            null,
+            null,
+            ""),
+        UploadOptions.NONE);
   }
 
   static DatasetUpload.Content.Idx idx(DatasetUpload upload) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -79,10 +80,19 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
 
     for (DatasetUpload bad :
         List.of(
-            DatasetUpload.idx("broken", cut, idx(good).trainLabels(), null, null),
-            DatasetUpload.idx("broken", idx(good).trainImages(), few, null, null),
-            DatasetUpload.idx(
-                "broken", idx(good).trainLabels(), idx(good).trainImages(), null, null))) {
+            new DatasetUpload(
+                "broken",
+                new DatasetUpload.Content.Idx(cut, idx(good).trainLabels(), null, null, ""),
+                UploadOptions.NONE),
+            new DatasetUpload(
+                "broken",
+                new DatasetUpload.Content.Idx(idx(good).trainImages(), few, null, null, ""),
+                UploadOptions.NONE),
+            new DatasetUpload(
+                "broken",
+                new DatasetUpload.Content.Idx(
+                    idx(good).trainLabels(), idx(good).trainImages(), null, null, ""),
+                UploadOptions.NONE))) {
       assertCode(ErrorCode.INVALID_DATASET, () -> datasets.add(bad));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +83,7 @@ class MnistFinderTest {
     answers(404, new byte[0]);
 
     assertUnavailable(
-        new MnistFinder(Optional.of(folder), cache(), List.of(mirror())),
+        new MnistFinder(Optional.of(folder), cache(), List.of(mirror()), new Downloader(Map.of())),
         "folder " + folder,
         "the local cache",
         mirror().toString(),
@@ -95,7 +97,7 @@ class MnistFinderTest {
     }
 
     assertUnavailable(
-        new MnistFinder(Optional.of(folder), cache(), List.of()),
+        new MnistFinder(Optional.of(folder), cache(), List.of(), new Downloader(Map.of())),
         "is not the original file of MNIST");
   }
 
@@ -104,7 +106,8 @@ class MnistFinderTest {
     answers(200, packed(new byte[1000]));
 
     assertUnavailable(
-        new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "a wrong checksum");
+        new MnistFinder(Optional.empty(), cache(), List.of(mirror()), new Downloader(Map.of())),
+        "a wrong checksum");
   }
 
   @Test
@@ -113,14 +116,18 @@ class MnistFinderTest {
         200,
         "<html>log in to this network</html>".getBytes(java.nio.charset.StandardCharsets.UTF_8));
 
-    assertUnavailable(new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "a web page");
+    assertUnavailable(
+        new MnistFinder(Optional.empty(), cache(), List.of(mirror()), new Downloader(Map.of())),
+        "a web page");
   }
 
   @Test
   void stopsADownloadThatIsTooLarge() throws IOException {
     answers(200, new byte[33_000_000]);
 
-    assertUnavailable(new MnistFinder(Optional.empty(), cache(), List.of(mirror())), "more than");
+    assertUnavailable(
+        new MnistFinder(Optional.empty(), cache(), List.of(mirror()), new Downloader(Map.of())),
+        "more than");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -19,6 +20,7 @@ import io.trainyard.node.testing.RealServicesExtension;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,10 +51,11 @@ class MnistIngestIT {
               table,
               blobs,
               cache,
-              new MnistFinder(Optional.of(Path.of(where)), folder, List.of()),
+              new MnistFinder(
+                  Optional.of(Path.of(where)), folder, List.of(), new Downloader(Map.of())),
               new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
               dataset -> List.of(),
-              new StagingConfig(folder),
+              new StagingConfig(folder, StagingConfig.DEFAULT_MIN_FREE_BYTES),
               Clock.systemUTC());
 
       StoreAnswer first = datasets.storeMnist(MnistSourceChoice.AUTO);
@@ -72,12 +75,12 @@ class MnistIngestIT {
     services.inRedis(commands -> commands.sync().flushall());
     try (DatasetLoader source =
         new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder)) {
-      LoadedDataset cold = source.load(id, (chunks, total) -> {});
+      LoadedDataset cold = source.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
       int chunks = cold.manifest().chunks();
       assertThat(cold.reads().misses()).isEqualTo(chunks);
       await().until(() -> keysIn(services) >= chunks);
 
-      LoadedDataset warm = source.load(id, (loaded, total) -> {});
+      LoadedDataset warm = source.load(id, (loaded, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
 
       assertThat(warm.reads().hits()).isEqualTo(chunks);
       assertThat(warm.reads().misses()).isZero();

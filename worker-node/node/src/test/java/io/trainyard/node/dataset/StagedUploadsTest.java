@@ -274,7 +274,12 @@ class StagedUploadsTest {
     Path images = IdxFixture.images(folder.resolve("images"), 50, 1);
     Path labels = IdxFixture.labels(folder.resolve("labels"), 50);
 
-    StagedUpload staged = uploads.stage(DatasetUpload.idx("idx", images, labels, null, null));
+    StagedUpload staged =
+        uploads.stage(
+            new DatasetUpload(
+                "idx",
+                new DatasetUpload.Content.Idx(images, labels, null, null, ""),
+                UploadOptions.NONE));
 
     assertThat(images).doesNotExist();
     assertThat(staged.preview().itemShape()).containsExactly(28, 28);

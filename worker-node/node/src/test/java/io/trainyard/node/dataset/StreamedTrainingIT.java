@@ -3,11 +3,13 @@ package io.trainyard.node.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,7 +67,8 @@ class StreamedTrainingIT {
             table,
             blobs,
             cache,
-            new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
+            new MnistFinder(
+                Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
             new SyntheticDigitDataset(
                 new SyntheticDigits(24_000, 1), new SyntheticDigits(2_000, 2)),
             dataset -> List.of(),
@@ -85,8 +89,8 @@ class StreamedTrainingIT {
             new DatasetLoader(catalog, cache, new DatasetMemoryLimits(0, 1), folder);
         DatasetLoader large =
             new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder)) {
-      LoadedDataset streamed = small.load(id, (chunks, total) -> {});
-      LoadedDataset held = large.load(id, (chunks, total) -> {});
+      LoadedDataset streamed = small.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
+      LoadedDataset held = large.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY);
 
       double fromStream = accuracy(streamed);
       double fromMemory = accuracy(held);
@@ -114,7 +118,8 @@ class StreamedTrainingIT {
         TrainingJob.of(
             layout, hyperparameters, dataset.training(), dataset.validation(), dataset.test());
     TrainingOutcome outcome =
-        new Trainer(System::nanoTime).train(job, new TrainingListener() {}, () -> false);
+        new Trainer(System::nanoTime)
+            .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
     assertThat(outcome).isInstanceOf(TrainingOutcome.Finished.class);
     return ((TrainingOutcome.Finished) outcome).test().score().value();
   }

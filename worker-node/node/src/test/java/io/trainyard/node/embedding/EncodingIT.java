@@ -279,7 +279,10 @@ class EncodingIT {
     try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = closed.getLocalPort();
     }
-    exchange = new RedisExchange(new RedisSettings(URI.create("redis://127.0.0.1:" + port)));
+    exchange =
+        new RedisExchange(
+            new RedisSettings(
+                URI.create("redis://127.0.0.1:" + port), RedisSettings.DEFAULT_TIMEOUT, false));
 
     assertThat(own("worker-1", () -> {})).hasSize(6);
 

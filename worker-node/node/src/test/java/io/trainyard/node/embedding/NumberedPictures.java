@@ -2,13 +2,16 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
@@ -41,7 +44,9 @@ final class NumberedPictures {
 
   NumberedPictures(int side, int trainingItems) {
     shape = new ItemShape(List.of(side, side));
-    codec = new ChunkCodec(shape, CLASSES);
+    codec =
+        new ChunkCodec(
+            shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
     embedding = new PictureEmbedding(Encoder.DINOV2_SMALL, shape);
     manifest =
         DatasetManifest.ofPictures(

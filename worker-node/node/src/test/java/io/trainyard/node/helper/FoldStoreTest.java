@@ -2,20 +2,21 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.model.Network;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldJob;
 import io.trainyard.engine.train.FoldLearner;
 import io.trainyard.engine.train.FoldResult;
 import io.trainyard.engine.train.FoldWorkers;
 import io.trainyard.engine.train.SteeringSource;
-import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -92,12 +93,11 @@ class FoldStoreTest {
             .trainFolds(
                 training,
                 new TrainingListener() {},
-                StopSignal.none(),
+                () -> false,
                 SteeringSource.none(),
                 learner,
                 workers);
-    return ((TrainingOutcome.Finished) outcome)
-        .networks().stream().map(Network::parameterHash).toList();
+    return ((TrainingOutcome.Finished) outcome).networks().stream().map(ParameterHash::of).toList();
   }
 
   private static TrainingJob training(int units) {
@@ -110,7 +110,12 @@ class FoldStoreTest {
       raw.putShort((short) (i % 2)).putInt(random.nextInt());
     }
     ItemShape shape = ItemShape.of(INPUTS);
-    SplitData items = new InMemorySplitData(List.of(new ChunkCodec(shape, 2).unpack(raw.array())));
+    SplitData items =
+        new InMemorySplitData(
+            List.of(
+                new ChunkCodec(
+                        shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+                    .unpack(raw.array())));
     return TrainingJob.of(
         NetworkLayout.of(ModelType.MLP, shape, 2, settings), settings, items, items, items);
   }

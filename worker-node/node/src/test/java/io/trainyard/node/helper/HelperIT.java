@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -10,10 +11,11 @@ import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteeringSource;
-import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -102,7 +104,12 @@ class HelperIT {
   void trainsAloneWithoutRedis(RealServices services) throws IOException {
     String alone = train("alone", services.redisSettings(Duration.ofSeconds(5)), epoch -> {});
 
-    assertThat(train("without", new RedisSettings(URI.create("redis://127.0.0.1:1")), epoch -> {}))
+    assertThat(
+            train(
+                "without",
+                new RedisSettings(
+                    URI.create("redis://127.0.0.1:1"), RedisSettings.DEFAULT_TIMEOUT, false),
+                epoch -> {}))
         .isEqualTo(alone);
   }
 
@@ -157,8 +164,8 @@ class HelperIT {
                 this::ownersTime)) {
       TrainingOutcome outcome =
           new Trainer(this::ownersTime)
-              .train(job, listener, StopSignal.none(), SteeringSource.none(), helpers);
-      return ((TrainingOutcome.Finished) outcome).network().parameterHash();
+              .train(job, listener, () -> false, SteeringSource.none(), helpers);
+      return ParameterHash.of(((TrainingOutcome.Finished) outcome).network());
     }
   }
 
@@ -171,7 +178,12 @@ class HelperIT {
       random.nextBytes(item);
       raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
     }
-    ChunkCodec codec = new ChunkCodec(new ItemShape(List.of(INPUTS)), CLASSES);
+    ChunkCodec codec =
+        new ChunkCodec(
+            new ItemShape(List.of(INPUTS)),
+            NumberFormat.BYTE,
+            TextSlots.NONE,
+            new LabelCodec.ClassIndex(CLASSES));
     return new InMemorySplitData(List.of(codec.unpack(raw.array())));
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -7,13 +8,14 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteeringSource;
-import io.trainyard.engine.train.StopSignal;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -48,7 +50,8 @@ final class LargeRunMain implements TrainingListener {
   private LargeRunMain() {}
 
   public static void main(String[] args) throws IOException {
-    RedisSettings redis = new RedisSettings(URI.create(System.getenv("REDIS")));
+    RedisSettings redis =
+        new RedisSettings(URI.create(System.getenv("REDIS")), RedisSettings.DEFAULT_TIMEOUT, false);
     try (RedisExchange exchange = new RedisExchange(redis)) {
       if (args[0].equals("helper")) {
         help(exchange);
@@ -96,9 +99,9 @@ final class LargeRunMain implements TrainingListener {
             () -> 0)) {
       TrainingOutcome outcome =
           new Trainer(System::nanoTime)
-              .train(job, this, StopSignal.none(), SteeringSource.none(), helpers);
+              .train(job, this, () -> false, SteeringSource.none(), helpers);
       System.out.println(
-          "parameters " + ((TrainingOutcome.Finished) outcome).network().parameterHash());
+          "parameters " + ParameterHash.of(((TrainingOutcome.Finished) outcome).network()));
     }
   }
 
@@ -144,9 +147,11 @@ final class LargeRunMain implements TrainingListener {
               random.nextBytes(item);
               raw.putShort(label).put(item);
             }
-            return new ChunkCodec(SHAPE, 2).unpack(raw.array());
+            return new ChunkCodec(
+                    SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+                .unpack(raw.array());
           }
         };
-    return new StreamedSplitData(source, CHUNKS * ITEMS_PER_CHUNK, window, Runnable::run);
+    return new StreamedSplitData(source, CHUNKS * ITEMS_PER_CHUNK, window, Runnable::run, null);
   }
 }

@@ -15,7 +15,7 @@ class RemoteHelpersTest {
   private static final ExchangeKeys KEYS = new ExchangeKeys("run", 1);
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final NetworkState NETWORK =
-      new NetworkState(new float[] {1, 2}, new float[] {3}, 7, 0);
+      new NetworkState(FloatArray.of(new float[] {1, 2}), FloatArray.of(new float[] {3}), 7, 0);
 
   private final InMemoryExchange exchange = new InMemoryExchange();
 

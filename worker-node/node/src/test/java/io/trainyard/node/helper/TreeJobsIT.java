@@ -3,11 +3,14 @@ package io.trainyard.node.helper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TreeLearner;
@@ -122,7 +125,12 @@ class TreeJobsIT {
     for (int at = 0; at < raw.length; at += Short.BYTES + shape.size()) {
       ByteBuffer.wrap(raw).putShort(at, (short) (raw[at + Short.BYTES] < 0 ? 1 : 0));
     }
-    InMemorySplitData rows = new InMemorySplitData(List.of(new ChunkCodec(shape, 2).unpack(raw)));
+    InMemorySplitData rows =
+        new InMemorySplitData(
+            List.of(
+                new ChunkCodec(
+                        shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+                    .unpack(raw)));
     Hyperparameters settings =
         new Hyperparameters(1, 8, 0.01, 1, Map.of("trees", true, "folds", 2L));
     return TrainingJob.of(

@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.LearningNetwork;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.Round;
@@ -50,7 +51,11 @@ final class VirtualNetwork implements LearningNetwork {
 
   @Override
   public NetworkState state() {
-    return new NetworkState(new float[] {first, second}, new float[] {moment}, iteration, epoch);
+    return new NetworkState(
+        FloatArray.of(new float[] {first, second}),
+        FloatArray.of(new float[] {moment}),
+        iteration,
+        epoch);
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -13,6 +16,7 @@ import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -51,6 +55,9 @@ final class LargeNetworkMain implements TrainingListener {
           0,
           0,
           SoftwareVersions.current(),
+          null,
+          null,
+          null,
           null);
 
   private LargeNetworkMain(Path folder) {
@@ -64,7 +71,14 @@ final class LargeNetworkMain implements TrainingListener {
     test.submitted.layout().checkTrainable();
     byte[] fourItems = new byte[4 * (Short.BYTES + COLUMNS)];
     InMemorySplitData items =
-        new InMemorySplitData(List.of(new ChunkCodec(ItemShape.of(COLUMNS), 2).unpack(fourItems)));
+        new InMemorySplitData(
+            List.of(
+                new ChunkCodec(
+                        ItemShape.of(COLUMNS),
+                        NumberFormat.BYTE,
+                        TextSlots.NONE,
+                        new LabelCodec.ClassIndex(2))
+                    .unpack(fourItems)));
     TrainingJob job =
         TrainingJob.of(
             test.submitted.layout(), test.submitted.hyperparameters(), items, items, items);
@@ -75,7 +89,7 @@ final class LargeNetworkMain implements TrainingListener {
 
   private TrainingOutcome train(TrainingJob job, boolean stopped) throws IOException {
     return new Trainer(System::nanoTime)
-        .train(job, this, () -> stopped && Files.exists(checkpoint));
+        .train(job, this, () -> stopped && Files.exists(checkpoint), SteeringSource.none());
   }
 
   @Override
@@ -107,7 +121,7 @@ final class LargeNetworkMain implements TrainingListener {
             new TrainingControl(() -> true));
     System.out.println("saved the model of epoch " + outcome.iteration());
     outcome.release();
-    ModelFile.readState(model).release();
+    ModelFile.readState(model, 0).release();
     float[][] answers =
         ModelFile.readForPrediction(model).predictNumbers(List.of(new float[COLUMNS]));
     System.out.println("predicted " + answers[0].length + " classes");

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.trainyard.contract.download.Downloader;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.cache.RedisCache;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -81,7 +83,8 @@ final class RealWorker {
         table,
         blobs,
         cache,
-        new MnistFinder(Optional.empty(), folder.resolve("cache"), List.of()),
+        new MnistFinder(
+            Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
         new SyntheticDigitDataset(new SyntheticDigits(2_000, 1), new SyntheticDigits(500, 2)),
         dataset -> List.of(),
         new StagingConfig(folder, 0),

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class RunMetersTest {
   private static final EvaluationResult VALIDATED =
-      new EvaluationResult(100, ScoreMetric.ACCURACY.of(0.9), 0.4, List.of());
+      new EvaluationResult(100, ScoreMetric.ACCURACY.of(0.9), 0.4, List.of(), null, null);
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AttemptSpec attemptSpec =
@@ -44,7 +44,7 @@ class RunMetersTest {
       assertThat(value(MetricNames.RUN_ERROR)).isNaN();
 
       EvaluationResult number =
-          new EvaluationResult(100, ScoreMetric.ERROR.of(1200), 0.4, List.of());
+          new EvaluationResult(100, ScoreMetric.ERROR.of(1200), 0.4, List.of(), null, null);
       reporter.epochDone(new EpochReport(2, 3, 20, 0.5, Optional.of(number), 1, 2000));
 
       assertThat(value(MetricNames.RUN_ERROR)).isEqualTo(1200);

@@ -42,20 +42,11 @@ public final class PictureDecoder {
   }
 
   /**
-   * Decodes a file.
+   * Decodes a file as soon as other threads leave enough memory, and keeps that until the picture
+   * is reduced to something small.
    *
    * @param preparation decides on orientation, background and brightness
    * @throws UnreadablePictureException if it is not a supported picture
-   */
-  public static DecodedPicture decode(
-      byte[] given, PicturePreparation preparation, HeaderCheck headerCheck)
-      throws UnreadablePictureException {
-    return decode(given, preparation, headerCheck, picture -> picture);
-  }
-
-  /**
-   * Decodes a file as soon as other threads leave enough memory, and keeps that until the picture
-   * is reduced to something small.
    */
   public static <T> T decode(
       byte[] given,

@@ -42,7 +42,9 @@ class ExifOrientationTest {
       byte[] file = withExif(format, damagedExif(random));
 
       RgbPixels pixels =
-          PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE).pixels();
+          PictureDecoder.decode(
+                  file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole)
+              .pixels();
 
       assertThat(pixels.rows() * pixels.columns()).as("case %d", i).isEqualTo(6);
       assertThat(allocatedFor(format, file)).as("case %d", i).isLessThan(1 << 20);

@@ -68,7 +68,8 @@ class HeifPicturesTest {
 
     for (HeifConverter converter : installedOneByOne(name.equals("alpha"))) {
       DecodedPicture picture =
-          PictureDecoder.decode(HeifPictures.convert(file, converter), PAD, HeaderCheck.NONE);
+          PictureDecoder.decode(
+              HeifPictures.convert(file, converter), PAD, HeaderCheck.NONE, whole -> whole);
 
       assertThat(List.of(picture.width(), picture.height())).containsExactly(width, height);
       assertThat(quarters(picture.pixels())).isEqualTo(colours);

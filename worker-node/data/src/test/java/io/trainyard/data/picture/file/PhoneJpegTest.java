@@ -77,6 +77,7 @@ class PhoneJpegTest {
   }
 
   private static DecodedPicture decode(byte[] file) throws UnreadablePictureException {
-    return PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE);
+    return PictureDecoder.decode(
+        file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole);
   }
 }

@@ -130,7 +130,8 @@ class PictureDecoderTest {
 
     DecodedPicture turned = decode(jpeg);
     DecodedPicture stored =
-        PictureDecoder.decode(jpeg, new PicturePreparation(Fit.STRETCH), HeaderCheck.NONE);
+        PictureDecoder.decode(
+            jpeg, new PicturePreparation(Fit.STRETCH), HeaderCheck.NONE, whole -> whole);
 
     assertThat(colours(turned.pixels())).isEqualTo(expected);
     assertThat(turned.width()).isEqualTo(turned.pixels().columns());
@@ -154,7 +155,8 @@ class PictureDecoderTest {
   }
 
   private static DecodedPicture decode(byte[] file) throws UnreadablePictureException {
-    return PictureDecoder.decode(file, new PicturePreparation(Fit.DRAWING), HeaderCheck.NONE);
+    return PictureDecoder.decode(
+        file, new PicturePreparation(Fit.DRAWING), HeaderCheck.NONE, whole -> whole);
   }
 
   private static ChannelPixels grey(DecodedPicture picture) {

@@ -66,7 +66,9 @@ class PictureFormatsTest {
 
   private static void assertQuarters(byte[] file, int[][] colours) throws Exception {
     RgbPixels pixels =
-        PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE).pixels();
+        PictureDecoder.decode(
+                file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole)
+            .pixels();
 
     assertThat(pixels.columns()).isEqualTo(16);
     assertThat(pixels.rows()).isEqualTo(12);
@@ -91,7 +93,8 @@ class PictureFormatsTest {
             PictureDecoder.decode(
                     Arrays.copyOf(jpeg, jpeg.length - 2),
                     new PicturePreparation(Fit.PAD),
-                    HeaderCheck.NONE)
+                    HeaderCheck.NONE,
+                    whole -> whole)
                 .width())
         .isEqualTo(64);
   }
@@ -114,7 +117,9 @@ class PictureFormatsTest {
 
   private static void assertRejected(byte[] file, String words) {
     assertThatThrownBy(
-            () -> PictureDecoder.decode(file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE))
+            () ->
+                PictureDecoder.decode(
+                    file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole))
         .isInstanceOf(UnreadablePictureException.class)
         .hasMessage(words);
   }

@@ -10,6 +10,8 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Item;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.embedding.EncodingJob;
@@ -103,7 +105,10 @@ class EncodedPredictionTest implements TestData {
     Arrays.fill(white, (byte) 255);
     ByteBuffer raw = ByteBuffer.allocate(ITEMS * 18);
     IntStream.range(0, ITEMS).forEach(item -> raw.putShort((short) 0).put(white));
-    return Stream.of(new ChunkCodec(ItemShape.of(4, 4), 3).unpack(raw.array()));
+    return Stream.of(
+        new ChunkCodec(
+                ItemShape.of(4, 4), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(3))
+            .unpack(raw.array()));
   }
 
   @Override
@@ -114,7 +119,12 @@ class EncodedPredictionTest implements TestData {
       raw.putShort((short) 0);
       IntStream.range(0, embedding.size()).forEach(number -> raw.putFloat(1));
     }
-    ChunkCodec codec = new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, 3);
+    ChunkCodec codec =
+        new ChunkCodec(
+            ItemShape.of(embedding.size()),
+            NumberFormat.FLOAT,
+            TextSlots.NONE,
+            new LabelCodec.ClassIndex(3));
     return embeddingsAreStored ? Optional.of(codec.unpack(raw.array())) : Optional.empty();
   }
 }

@@ -14,6 +14,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
@@ -81,14 +82,16 @@ class MarkedCellsTest {
   @Test
   void aNewModelFileHasNoItemAndIsDownloadedAsItIs() throws IOException {
     Path file = Files.writeString(folder.resolve("t.csv"), table());
-    try (ParsedDataset read =
-        TableDatasetReader.read(
-            new DatasetFile(file, "t.csv"),
-            Optional.empty(),
-            UploadOptions.of(Map.of("label", "price")),
-            folder,
-            new StagingLimits(1 << 30, () -> {}),
-            HoldOut.NONE)) {
+    try (ProfiledTable opened =
+            ProfiledTable.open(new DatasetFile(file, "t.csv"), folder, null, null);
+        ParsedDataset read =
+            TableDatasetReader.read(
+                opened,
+                Optional.empty(),
+                UploadOptions.of(Map.of("label", "price")),
+                folder,
+                new StagingLimits(1 << 30, () -> {}),
+                HoldOut.NONE)) {
       TablePreparation table = (TablePreparation) Objects.requireNonNull(read.preparation());
       assertThat(Json.text(table)).contains("MARKtext");
 

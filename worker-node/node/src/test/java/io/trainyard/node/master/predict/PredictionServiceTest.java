@@ -25,6 +25,8 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.run.RunScenario;
@@ -300,7 +302,12 @@ class PredictionServiceTest {
         raw.put((byte) (pixel * (i + 3) * 7));
       }
     }
-    return new ChunkCodec(new ItemShape(List.of(4, 4)), 3).unpack(raw.array());
+    return new ChunkCodec(
+            new ItemShape(List.of(4, 4)),
+            NumberFormat.BYTE,
+            TextSlots.NONE,
+            new LabelCodec.ClassIndex(3))
+        .unpack(raw.array());
   }
 
   private void finished(String run, long seed) throws IOException {

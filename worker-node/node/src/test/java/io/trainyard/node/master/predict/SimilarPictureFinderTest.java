@@ -9,7 +9,9 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.node.embedding.EncodingJob;
@@ -71,6 +73,11 @@ class SimilarPictureFinderTest implements TestData {
           job.position() + item + (job.split() == Split.TRAINING ? 0 : 0.5f));
     }
     return Optional.of(
-        new ChunkCodec(ItemShape.of(embedding.size()), NumberFormat.FLOAT, 3).unpack(raw.array()));
+        new ChunkCodec(
+                ItemShape.of(embedding.size()),
+                NumberFormat.FLOAT,
+                TextSlots.NONE,
+                new LabelCodec.ClassIndex(3))
+            .unpack(raw.array()));
   }
 }

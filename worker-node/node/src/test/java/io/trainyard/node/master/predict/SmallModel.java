@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.familiarity.Familiarity;
@@ -61,7 +62,10 @@ public final class SmallModel {
             1,
             10,
             SoftwareVersions.current(),
-            table);
+            table,
+            null,
+            null,
+            null);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ModelFile.write(
         new TrainedModel(Network.initialise(provenance.layout(), settings), provenance).with(test),
@@ -106,7 +110,10 @@ public final class SmallModel {
         1,
         10,
         SoftwareVersions.current(),
-        preparation);
+        preparation,
+        null,
+        null,
+        null);
   }
 
   /** A model file that compresses well. */
@@ -133,7 +140,10 @@ public final class SmallModel {
       weights[i] = (i % 5 - 2) / 100f;
     }
     return new NetworkState(
-        weights, new float[2 * parameters], provenance.iterations(), provenance.epochs());
+        FloatArray.of(weights),
+        FloatArray.of(new float[2 * parameters]),
+        provenance.iterations(),
+        provenance.epochs());
   }
 
   static RunResult result(String modelId, long bytes) {

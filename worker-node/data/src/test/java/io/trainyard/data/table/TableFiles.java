@@ -1,0 +1,29 @@
+package io.trainyard.data.table;
+
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.HoldOut;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagingLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads a table from its file. */
+public final class TableFiles {
+  private TableFiles() {}
+
+  public static ParsedDataset read(
+      DatasetFile table,
+      Optional<DatasetFile> test,
+      UploadOptions options,
+      Path folder,
+      StagingLimits limits,
+      HoldOut holdOut)
+      throws IOException {
+    try (ProfiledTable profiled =
+        ProfiledTable.open(table, folder, options.delimiter(), options.header())) {
+      return TableDatasetReader.read(profiled, test, options, folder, limits, holdOut);
+    }
+  }
+}
