@@ -150,7 +150,8 @@ final class NewTrainingViewModel {
   }
 
   boolean growsTrees() {
-    return Boolean.TRUE.equals(additional.request(model.get()).get(HyperparameterCatalog.TREES.key()));
+    return Boolean.TRUE.equals(
+        additional.request(model.get()).get(HyperparameterCatalog.TREES.key()));
   }
 
   long folds() {

@@ -1,11 +1,11 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.contract.score.FindingCode;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.NumberErrors;
 import java.util.List;
 
@@ -42,7 +42,9 @@ public record RunResultText(RunResult result) {
   public String size(Hyperparameters settings) {
     int folds = settings.folds();
     boolean trees =
- settings.trees() && result.findings().stream().noneMatch(one -> one.code().equals(FindingCode.WITHOUT_TREES.name()));
+        settings.trees()
+            && result.findings().stream()
+                .noneMatch(one -> one.code().equals(FindingCode.WITHOUT_TREES.name()));
     return (folds == 1 ? "" : folds + " networks of ")
         + QuantityFormat.count(result.parameters())
         + (trees ? " parameters with trees, " : " parameters, ")

@@ -46,8 +46,10 @@ class TableSplitsTest extends TableSplitsFixture {
 
   @ParameterizedTest
   @CsvSource({"seed=3, true", "testShare=0.2, false", "split=time, false"})
-  void foldsMayLearnOnlyTestRowsThatNobodyAskedFor(String option, boolean drawn) throws IOException {
-    assertThat(read(days(i -> i), option).table().arrangement().splits().testDrawn()).isEqualTo(drawn);
+  void foldsMayLearnOnlyTestRowsThatNobodyAskedFor(String option, boolean drawn)
+      throws IOException {
+    assertThat(read(days(i -> i), option).table().arrangement().splits().testDrawn())
+        .isEqualTo(drawn);
   }
 
   @Test

@@ -191,7 +191,7 @@ class VariedColumnsTest {
     UploadOptions none = UploadOptions.of(Map.of());
 
     try (ParsedDataset table =
-        TableDatasetReader.read(
+        TableFiles.read(
             tables.file("t.csv", text), Optional.empty(), none, folder, limits, HoldOut.of(none))) {
       assertThat(category(table).parts()).hasSize(EXTRAS.size());
     }

@@ -4,8 +4,8 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * How each network of a model answers some test items. Held-out answers
- * come from one network each, and this shows how their mean differs. No label is used.
+ * How each network of a model answers some test items. Held-out answers come from one network each,
+ * and this shows how their mean differs. No label is used.
  *
  * @param items for each item the answer of each network
  */

@@ -55,7 +55,8 @@ public record TreeBlend(
         IntStream.range(0, folds()).mapToObj(fold -> chosen(fold, choices.get(fold))).toList(),
         pooled.isEmpty() ? Optional.empty() : Optional.of(target().evaluate(pooled)),
         test,
-        all, seconds);
+        all,
+        seconds);
   }
 
   private List<MemberAnswers> answerAgain(Split split) throws IOException {

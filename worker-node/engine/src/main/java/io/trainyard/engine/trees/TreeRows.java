@@ -41,14 +41,18 @@ final class TreeRows {
     this.outputs = outputs;
     this.plain = survey.plainInputs();
     this.width = plain.length + survey.categories().size() * meansOfCategory();
-    this.rows = (int) Math.min(items, Math.max(1, TreeSettings.mostCells(outputs, folds) / (width + outputs)));
+    this.rows =
+        (int)
+            Math.min(
+                items, Math.max(1, TreeSettings.mostCells(outputs, folds) / (width + outputs)));
     this.cells = new float[rows * width];
     this.wanted = new float[rows * outputs];
     this.sorted = new float[width][0];
   }
 
   /** Empty if stopped. */
-  static Optional<TreeRows> of(SplitData split, int inputs, Target target, int folds, BooleanSupplier stopped)
+  static Optional<TreeRows> of(
+      SplitData split, int inputs, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
     InputSurvey survey = new InputSurvey(inputs);
     long items = Math.min(MOST_ROWS, split.items());
@@ -104,7 +108,8 @@ final class TreeRows {
     double[] values = new double[rows];
     for (int i = 0; i < wanted.length; i++) {
       int output = i % outputs;
-      boolean counts = outputs > MOST_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
+      boolean counts =
+          outputs > MOST_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
       values[i / outputs] += counts ? wanted[i] : 0;
     }
     return values;

@@ -64,7 +64,8 @@ record TreeSettings(int rows, int width, int outputs, int folds) {
     settings.put("max_bin", bins(kind));
     settings.put("max_cached_hist_node", NODES_AT_ONCE);
     settings.put(
-        "max_leaves", Math.max(8, nodes < 2 * NODES_AT_ONCE ? Math.min(leaves, nodes / 2) : leaves));
+        "max_leaves",
+        Math.max(8, nodes < 2 * NODES_AT_ONCE ? Math.min(leaves, nodes / 2) : leaves));
     if (outputs > 1) {
       settings.put("multi_strategy", "multi_output_tree");
     }

@@ -250,7 +250,7 @@ class FoldTrainingTest implements TrainingListener {
   }
 
   @Test
-  void aContinuedTrainingThatIsSteeredToEndAtOnceHasOnlyTestAnswers() throws IOException {
+  void aContinuedTrainingThatIsSteeredToEndAtOnceHasAnswersForAllItems() throws IOException {
     TrainingOutcome.Finished parent = finish(job(Map.of()));
     NetworkState afterTwoEpochs = copies.get(1).network();
     steering = () -> List.of(new HyperparameterRequest(SteerableHyperparameter.EPOCHS, 2, 7));
@@ -258,7 +258,9 @@ class FoldTrainingTest implements TrainingListener {
     TrainingOutcome.Finished continued = finish(job(Map.of()).continuingFrom(afterTwoEpochs));
 
     assertThat(continued.epochs()).isEqualTo(2).isLessThan(parent.epochs());
-    assertThat(continued.heldOut()).extracting(HeldOutAnswer::split).containsOnly(Split.TEST);
+    assertThat(continued.heldOut())
+        .hasSameSizeAs(parent.heldOut())
+        .allSatisfy(held -> assertThat(held.answer()[0]).isPositive());
   }
 
   @Test

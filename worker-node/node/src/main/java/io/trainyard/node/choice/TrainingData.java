@@ -82,7 +82,8 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     Preparation preparation = manifest.preparation();
     boolean derived =
         (preparation != null && preparation.derivesInputs())
-            || (manifest.testDrawn() != null && (variesFolds || spec.hyperparameters().folds() > 1));
+            || (manifest.testDrawn() != null
+                && (variesFolds || spec.hyperparameters().folds() > 1));
     return spec.withPredict(view.numberLabel() == null ? null : LabelKind.NUMBER)
         .withNewerDataset(derived ? true : null);
   }

@@ -73,7 +73,8 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
   private double items(Hyperparameters settings) {
     DatasetView view = data.view();
     return settings.folds() > 1
-        ? (settings.folds() - 1.0) * (data.manifest().testDrawn() == null ? view.items() - view.testItems() : view.items())
+        ? (settings.folds() - 1.0)
+            * (data.manifest().testDrawn() == null ? view.items() - view.testItems() : view.items())
         : view.trainingItems();
   }
 

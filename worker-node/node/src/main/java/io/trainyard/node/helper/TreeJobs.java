@@ -2,7 +2,6 @@ package io.trainyard.node.helper;
 
 import io.trainyard.engine.train.TreeLearner;
 import io.trainyard.engine.trees.Trees;
-import io.trainyard.engine.trees.XgBoost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -11,6 +10,7 @@ import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.SearchAction;

@@ -1,6 +1,5 @@
 package io.trainyard.node.worker;
 
-import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemShape;
@@ -12,6 +11,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TreeLearner;
+import io.trainyard.engine.trees.XgBoost;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.LoadProgressListener;
 import io.trainyard.node.dataset.LoadedDataset;

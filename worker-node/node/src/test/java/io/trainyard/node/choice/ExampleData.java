@@ -1,11 +1,11 @@
 package io.trainyard.node.choice;
 
-import io.trainyard.contract.dataset.InputColumn;
-import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
@@ -48,7 +48,12 @@ final class ExampleData {
   /** A table with a column of texts for each flag, which says whether they are in English. */
   static TrainingData table(long items, Boolean... english) {
     List<InputColumn> numbers =
-        Stream.of("a", "b").<InputColumn>map(name -> new InputColumn.NumberInput(name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1")).toList();
+        Stream.of("a", "b")
+            .<InputColumn>map(
+                name ->
+                    new InputColumn.NumberInput(
+                        name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1"))
+            .toList();
     List<TextColumn> texts =
         Stream.of(english).map(is -> new TextColumn("text", "Good.", is, 200, 80)).toList();
     return of(
