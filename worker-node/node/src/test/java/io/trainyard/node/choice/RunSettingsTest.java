@@ -161,7 +161,9 @@ class RunSettingsTest {
 
     assertThat(tabular.additional()).containsEntry("recipe", "tabular");
     assertThat(plain).isEqualTo(Hyperparameters.defaultsOf(ModelType.MLP, table.view()));
-    assertThat(run(null, table, Map.of("recipe", "plain", "folds", 1)).hyperparameters())
+    assertThat(
+            run(null, table, Map.of("recipe", "plain", "folds", 1, "trees", false))
+                .hyperparameters())
         .isEqualTo(plain);
     Hyperparameters asked =
         run(ModelType.MLP, table, Map.of("recipe", "tabular")).hyperparameters();
