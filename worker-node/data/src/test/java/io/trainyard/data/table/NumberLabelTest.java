@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -138,6 +139,51 @@ class NumberLabelTest {
         .isEqualTo(26);
     assertThat(label(read(400, i -> i % 26 + 1)).levels().highest()).isEqualTo(26);
     assertThat(read(400, i -> i % 7 + 3).training().classes()).isEqualTo(7);
+  }
+
+  /** The numbers from 0 to 30, each in as many rows as the function says. */
+  private static String counted(String name, IntUnaryOperator rows) {
+    int[] labels =
+        IntStream.rangeClosed(0, 30)
+            .flatMap(value -> IntStream.range(0, rows.applyAsInt(value)).map(row -> value))
+            .toArray();
+    return table(labels.length, i -> labels[i]).replace("price", name);
+  }
+
+  private static int hill(int value) {
+    return 40 - 2 * Math.abs(value - 17) + value % 3;
+  }
+
+  @Test
+  void aScoreWithThinEndsIsANumberAndTheImportSaysSo() throws IOException {
+    String scores = counted("mood", NumberLabelTest::hill) + "31,no,NA\n32,no,-999\n";
+    String note = ImportNote.NUMBERS_AS_QUANTITY.sentence("mood");
+    ParsedDataset detected = tables.read(scores, "label=mood");
+
+    assertThat(label(detected).levels().highest()).isEqualTo(30);
+    assertThat(detected.warnings()).contains(note);
+    assertThat(tables.read(scores, "label=mood", "predict=number").warnings()).doesNotContain(note);
+    assertThat(tables.read(counted("price", NumberLabelTest::hill), "label=price").warnings())
+        .doesNotContain(ImportNote.NUMBERS_AS_QUANTITY.sentence("price"));
+  }
+
+  @Test
+  void aNameOrTheOptionKeepsSuchNumbersClasses() throws IOException {
+    assertThat(classes("class", NumberLabelTest::hill, "label=class")).isEqualTo(31);
+    assertThat(classes("shop_id", NumberLabelTest::hill, "label=shop_id")).isEqualTo(31);
+    assertThat(classes("mood", NumberLabelTest::hill, "label=mood", "predict=classes"))
+        .isEqualTo(31);
+  }
+
+  @Test
+  void codesInAnyOrderOrSortedByFrequencyStayClasses() throws IOException {
+    assertThat(classes("bird", code -> code % 2 == 0 ? 6 : hill(code), "label=bird")).isEqualTo(31);
+    assertThat(classes("bird", code -> 70 - 2 * code, "label=bird")).isEqualTo(31);
+    assertThat(classes("bird", code -> 10 + 2 * code, "label=bird")).isEqualTo(31);
+  }
+
+  private int classes(String name, IntUnaryOperator rows, String... options) throws IOException {
+    return tables.read(counted(name, rows), options).training().classes();
   }
 
   @Test

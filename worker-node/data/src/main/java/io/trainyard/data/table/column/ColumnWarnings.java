@@ -49,6 +49,9 @@ public final class ColumnWarnings {
     if (!label.isNumberLabel() && NumberLabelDetection.mayBeQuantity(label)) {
       return List.of(ImportNote.NUMBERS_AS_CLASSES.sentence(label.name()));
     }
+    if (label.isNumberLabel() && NumberLabelDetection.isNumberByCounts(label)) {
+      return List.of(ImportNote.NUMBERS_AS_QUANTITY.sentence(label.name()));
+    }
     return columns.stream()
         .filter(column -> guessed && !ClassColumn.hasClassName(label))
         .filter(NumberLabelDetection::isNamedQuantity)

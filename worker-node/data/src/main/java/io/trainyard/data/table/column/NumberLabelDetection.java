@@ -100,8 +100,7 @@ final class NumberLabelDetection {
     return likely
         && profile.areMost(profile.numbers().count())
         && !profile.hasMixedUnits()
-        && !ClassColumn.hasClassName(label)
-        && !UninformativeColumns.isIdName(label.name());
+        && !hasCodeName(label);
   }
 
   /** Throws INVALID_DATASET for many different numbers that cannot be read as one quantity. */
@@ -139,14 +138,27 @@ final class NumberLabelDetection {
     }
     int different = column.profile().texts().size();
     boolean repeated = column.profile().values() >= 2L * different;
-    return different > (repeated ? FEW : ALWAYS_CLASSES) && !hasCodes(column, repeated);
+    return different > (repeated ? FEW : ALWAYS_CLASSES)
+        && (!hasCodes(column, repeated) || isNumberByCounts(column));
+  }
+
+  /** Whether numbers that could be the codes of classes are spread like a quantity. */
+  static boolean isNumberByCounts(TableColumn column) {
+    return column.profile().texts().size() > FEW
+        && !ClassColumn.isQuantity(column)
+        && !hasCodeName(column)
+        && hasCodes(column, /* repeated= */ true)
+        && ValueCounts.formHill(column);
+  }
+
+  private static boolean hasCodeName(TableColumn column) {
+    return ClassColumn.hasClassName(column) || UninformativeColumns.isIdName(column.name());
   }
 
   /** Whether the numbers stand for classes: the name says so, or they count from 0 or 1. */
   static boolean hasCodes(TableColumn column, boolean repeated) {
     NumberProfile range = column.range();
-    boolean named =
-        ClassColumn.hasClassName(column) || UninformativeColumns.isIdName(column.name());
+    boolean named = hasCodeName(column);
     boolean counted =
         (range.lowest() == 0 || range.lowest() == 1)
             && range.highest() <= column.profile().texts().size();
