@@ -64,6 +64,13 @@ final class PredictionRowNotes {
     }
   }
 
+  /** The width of a range comes mostly from rows whose words were learned. */
+  void checkRange(InputColumn category) {
+    if (unknown.containsKey(category.name())) {
+      textNotes.merge(ImportNote.CELL_BEYOND_RANGE.sentence(category.name()), 1L, Long::sum);
+    }
+  }
+
   /** Notes a gap, unless another note about its column says already that it was filled. */
   void addFilled(InputColumn input) {
     if (!missing.containsKey(input.name()) && !unknown.containsKey(input.name())) {

@@ -35,6 +35,7 @@ public final class PredictionRowPreparer {
   private final List<CellParser> parsers;
   private final RowPreparer preparer;
   private final List<String> meanings;
+  private final boolean answersWithRange;
   private final PredictionRowNotes notes = new PredictionRowNotes();
 
   /**
@@ -68,6 +69,7 @@ public final class PredictionRowPreparer {
       @Nullable NumericColumnFormat[] syntaxes,
       List<String> meanings) {
     this.meanings = meanings;
+    this.answersWithRange = preparation.numberLabel() != null;
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.names = names;
@@ -194,6 +196,9 @@ public final class PredictionRowPreparer {
       preparer
           .unknown(input, parsed.toString())
           .ifPresent(unknown -> ofRow.addUnknown(inputs.get(input), unknown));
+      if (answersWithRange) {
+        ofRow.checkRange(inputs.get(input));
+      }
     } else if (Double.isNaN(value) && number) {
       ofRow.addUnknown(inputs.get(input), parsed);
     } else if (inputs.get(input) instanceof NumberInput known) {

@@ -187,6 +187,20 @@ class NumberLabelTest {
   }
 
   @Test
+  void anUnknownWordIsToldToVoidTheRange() throws IOException {
+    String table = table(200, i -> 10 * i).replace("yes", "north").replace(",no,", ",south,");
+    PredictionRowPreparer rows =
+        new PredictionRowPreparer(
+            (TablePreparation) tables.read(table, "label=price").preparation());
+
+    assertThat(rows.start(Map.of("area", 40, "garden", "west")).sentences())
+        .containsExactly(
+            ImportNote.CELL_UNKNOWN.sentence("garden", "west"),
+            ImportNote.CELL_BEYOND_RANGE.sentence("garden"));
+    assertThat(rows.start(Map.of("area", 40, "garden", "north")).sentences()).isEmpty();
+  }
+
+  @Test
   void theOptionDecidesOtherwise() throws IOException {
     assertThat(label(tables.read(table(60, i -> i % 5), "label=price", "predict=number")).median())
         .isEqualTo(2);
