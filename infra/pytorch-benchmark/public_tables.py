@@ -80,9 +80,17 @@ DEVELOPMENT = [
         ("Name.of.Covered.Entity", "Business.Associate.Present", "Web.Description"),
         dates=("Breach.Submission.Date",),
     ),
+    # European Social Survey, round 9.
+    Table(
+        "stevedata",
+        "ESS9GB",
+        "immigsent",
+        ("idno", "imbgeco", "imueclt", "imwbcnt"),
+        dates=("stintrvw", "endintrvw"),
+    ),
 ]
 
-# The first eight are untidy: they have gaps, dates, codes or categories with many values.
+# The first nine are untidy: they have gaps, dates, codes or categories with many values.
 UNSEEN = [
     # FLACSO/Chile's survey before the plebiscite of 1988.
     Table("carData", "Chile", "vote"),
@@ -118,16 +126,18 @@ UNSEEN = [
         ("model_type_index", "city_mpg", "hwy_mpg", "guzzler"),
         dates=("release_date",),
     ),
-    # European Social Survey, round 9.
+    # European Social Survey, round 10, without its sampling design, which follows from the age.
     Table(
         "stevedata",
-        "ESS9GB",
-        "immigsent",
-        ("idno", "imbgeco", "imueclt", "imwbcnt"),
-        dates=("stintrvw", "endintrvw"),
+        "ESS10NO",
+        "agea",
+        ("idno", "dweight", "pspwght", "pweight", "anweight", "prob", "stratum", "psu"),
+        dates=("inwds", "inwde"),
     ),
     # National Longitudinal Survey of Young Men, by way of Card (1995).
     Table("Ecdat", "Schooling", "lwage76", ("wage76",)),
+    # North Carolina's birth records of 2004.
+    Table("openintro", "ncbirths", "weight", ("lowbirthweight",)),
     # Federal Reserve Bank of Boston, by way of Stock and Watson (2007).
     Table("AER", "HMDA", "deny"),
     # IBM Watson's sample of a telephone company's customers.
