@@ -9,6 +9,7 @@ import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** How the window shows the datasets of one kind of data. Its models have {@link ModelItems}. */
 public interface KindView {
@@ -16,8 +17,10 @@ public interface KindView {
    * Says what one item consists of, such as "28 × 28".
    *
    * @param shape as in the manifest
+   * @param columns how many columns of a table are learned from; null if that is not known
    */
-  default String describeItem(Translations texts, List<Integer> shape, int textColumns) {
+  default String describeItem(
+      Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
     return shape.stream().limit(2).map(String::valueOf).collect(Collectors.joining(" × "));
   }
 

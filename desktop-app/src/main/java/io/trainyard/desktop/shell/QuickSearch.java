@@ -191,7 +191,7 @@ final class QuickSearch {
       return LabelFactory.line(
           10,
           LabelFactory.strong(searchResult.title()),
-          LabelFactory.caption(RunTexts.model(run) + "  ·  " + datasetOf(run)),
+          LabelFactory.caption(new RunTexts(texts).model(run) + "  ·  " + datasetOf(run)),
           LabelFactory.spacer(),
           StatePill.of(texts, run));
     }

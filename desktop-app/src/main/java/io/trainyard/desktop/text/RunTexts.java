@@ -37,14 +37,21 @@ public final class RunTexts {
     return start + model.name().toLowerCase(Locale.ROOT) + "-" + shortId(runId);
   }
 
-  /** The model type and its encoder, such as "MLP · resnet18". */
-  public static String model(RunView run) {
-    return model(run.model(), Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null));
+  /** The model type and its encoder or trees, such as "MLP · resnet18". */
+  public String model(RunView run) {
+    return withTrees(
+        model(run.model(), Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null)),
+        run.hasTrees());
   }
 
-  /** The same for the key of an encoder, which is null for a model from scratch. */
+  /** The type and the key of an encoder, which is null for a model from scratch. */
   public static String model(ModelType type, @Nullable String encoder) {
     return encoder == null ? type.name() : type.name() + " · " + encoder;
+  }
+
+  /** "MLP + trees" if there are any. */
+  public String withTrees(String network, boolean trees) {
+    return trees ? texts.get("runs.withTrees", network) : network;
   }
 
   public static String shortId(String id) {

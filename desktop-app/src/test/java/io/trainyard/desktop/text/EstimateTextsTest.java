@@ -2,10 +2,17 @@ package io.trainyard.desktop.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.MemberScore;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -41,5 +48,24 @@ class EstimateTextsTest {
             german.finding(
                 new Finding("TOO_FEW_EPOCHS", List.of("a", "b"), "Do that.", Remedy.inspect())))
         .isEqualTo("Do that.");
+  }
+
+  @Test
+  void saysWhatAModelWithTreesConsistsOf() throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow());
+    json.putPOJO(
+        "members",
+        List.of(
+            new MemberScore("network", 0.91, 0.5),
+            new MemberScore("boosted", 0.92, 0.3),
+            new MemberScore("forest", 0.9, 0.2)));
+    Assessment assessment = Json.read(Json.bytes(json), Assessment.class);
+
+    assertThat(english.members(assessment))
+        .contains(
+            "The model is the weighted mean of a neural network (weight 0.50; alone 91 % right),"
+                + " boosted trees (weight 0.30; alone 92 % right) and a random forest (weight 0.20; alone 90 % right).");
+    assertThat(german.members(assessment).orElseThrow())
+        .contains(") und einem Random Forest (Gewicht 0,20;");
   }
 }

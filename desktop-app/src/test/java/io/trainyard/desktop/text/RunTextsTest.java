@@ -105,4 +105,17 @@ class RunTextsTest {
     assertThat(ReasonTexts.of(new Translations(Language.ENGLISH), run))
         .endsWith("(44 of 88 MB; the hub is busy; next try in 40 s)");
   }
+
+  @Test
+  void namesTheTreesOfAModel() {
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.RUNNING,
+            json ->
+                json.put("model", "MLP").withObjectProperty("hyperparameters").put("trees", true));
+
+    assertThat(german.model(run)).isEqualTo("MLP + Bäume");
+    assertThat(german.model(RUN)).isEqualTo(RUN.model().name());
+  }
 }

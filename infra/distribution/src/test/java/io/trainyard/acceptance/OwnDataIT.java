@@ -99,9 +99,12 @@ class OwnDataIT {
     assertThat(added.out())
         .contains("classes  2 in survived: no ")
         .contains("words    sex (male, female)")
+        .contains("a run with folds learns and tests all items in turn")
         .contains("Columns left out: id (it counts the rows), name (")
         .contains("passengers is stored with the id ")
         .contains("`trainyard train --dataset passengers`");
+    assertThat(cluster.trainyard("dataset", "show", "passengers").out())
+        .contains(" columns to learn from", "learns and tests all in turn");
     assertThat(trained.exitCode()).as(trained.err()).isZero();
     assertThat(trained.out())
         .contains("MLP on passengers, ")

@@ -6,12 +6,14 @@ import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Recordings, which are shown as a curve for each channel. */
 public final class RecordingKindView implements KindView {
 
   @Override
-  public String describeItem(Translations texts, List<Integer> shape, int textColumns) {
+  public String describeItem(
+      Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
     return texts.get("datasets.recordingShape", shape.get(0), shape.get(1));
   }
 

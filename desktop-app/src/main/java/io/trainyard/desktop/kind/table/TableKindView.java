@@ -8,15 +8,17 @@ import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Tables, whose items are shown as rows of cells. */
 public final class TableKindView implements KindView {
   private static final int SAMPLE_ROWS = 5;
 
   @Override
-  public String describeItem(Translations texts, List<Integer> shape, int textColumns) {
-    // The numbers of an item include the length of each text.
-    int numbers = shape.get(0) - textColumns;
+  public String describeItem(
+      Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
+    // Both the columns and the numbers of an item include one for each text.
+    int numbers = (columns == null ? shape.get(0) : columns) - textColumns;
     if (textColumns == 0) {
       return texts.get("datasets.numbers", numbers);
     }

@@ -26,6 +26,7 @@ record DatasetTexts(Translations texts) {
           view.kind(),
           view.items(),
           view.itemShape(),
+          view.learnedColumns(),
           view.textColumns().size(),
           view.numberLabel() == null ? view.classes() : null);
     }
@@ -47,6 +48,7 @@ record DatasetTexts(Translations texts) {
         preview.kind(),
         preview.items(),
         preview.itemShape(),
+        preview.learnedColumns(),
         textColumns,
         preview.numberLabel() == null ? preview.balance().size() : null);
   }
@@ -55,9 +57,10 @@ record DatasetTexts(Translations texts) {
       String kind,
       long items,
       List<Integer> itemShape,
+      @Nullable Integer columns,
       int textColumns,
       @Nullable Integer classes) {
-    String shape = KindViews.of(kind).describeItem(texts, itemShape, textColumns);
+    String shape = KindViews.of(kind).describeItem(texts, itemShape, columns, textColumns);
     return classes == null
         ? texts.get("datasets.numberFacts", formats().integer(items), shape)
         : texts.get("datasets.facts", formats().integer(items), shape, classes);
@@ -102,6 +105,9 @@ record DatasetTexts(Translations texts) {
             formats().integer(view.trainingItems()),
             formats().integer(view.validationItems()),
             formats().integer(view.testItems())));
+    if (Boolean.TRUE.equals(view.foldsLearnAll())) {
+      lines.add(texts.get("datasets.inTurn"));
+    }
     if (view.synthetic()) {
       lines.add(texts.get("datasets.synthetic"));
     }
@@ -119,7 +125,10 @@ record DatasetTexts(Translations texts) {
     lines.add(
         preview.testItems() > 0
             ? texts.get("datasets.ownTest", formats().integer(preview.testItems()))
-            : texts.get("datasets.heldOut"));
+            : texts.get(
+                Boolean.TRUE.equals(preview.foldsLearnAll())
+                    ? "datasets.inTurn"
+                    : "datasets.heldOut"));
     lines.add(texts.get("datasets.expires", formats().time(upload.expiresAt())));
     return lines;
   }

@@ -15,6 +15,7 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +142,11 @@ final class TrainBar extends VBox {
     recommended = best.model();
     String name = Encoder.of(best.hyperparameters()).map(Encoder::key).orElse(best.model().name());
     String time = ExpectedTimeTexts.of(texts, Duration.ofSeconds(times.recommendedSeconds()));
-    model.setText(texts.get("datasets.recommended", name, time));
+    model.setText(
+        texts.get(
+            "datasets.recommended",
+            new RunTexts(texts).withTrees(name, best.hyperparameters().trees()),
+            time));
     reason.setText(ReasonTexts.of(texts, best.choice()));
   }
 

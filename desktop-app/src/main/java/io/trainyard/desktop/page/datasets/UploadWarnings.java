@@ -58,16 +58,8 @@ final class UploadWarnings extends VBox {
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
     remedy.ifPresent(one -> line.getChildren().add(button(one)));
-    boolean handled = remedy.map(one -> !one.mends()).orElseGet(() -> onlyInforms(sentence));
-    (handled ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
+    (ImportNote.onlyInforms(sentence) ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
     return line;
-  }
-
-  private static boolean onlyInforms(String sentence) {
-    return ImportNote.find(sentence)
-        .map(ImportNote.Found::note)
-        .filter(note -> note == ImportNote.SPLIT_BY_COLUMN || note == ImportNote.SPLIT_BY_ORDER)
-        .isPresent();
   }
 
   private Button button(WarningRemedy remedy) {

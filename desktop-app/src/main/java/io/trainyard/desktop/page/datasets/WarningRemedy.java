@@ -36,14 +36,10 @@ record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptions> cha
                       options, preview, found.values().get(1).toString(), ColumnRole.CLASS);
           default -> proposedBy(sentence, preview);
         };
-    boolean mends =
-        note != ImportNote.EQUAL_ITEMS
-            && note != ImportNote.IDS_GROUPED
-            && note != ImportNote.PERSONS_GROUPED
-            && note != ImportNote.SENSORS_JOINED
-            && note != ImportNote.READ_AS_RECORDINGS;
     return Optional.ofNullable(change)
-        .map(known -> new WarningRemedy("datasets.remedy." + note.name(), mends, known));
+        .map(
+            known ->
+                new WarningRemedy("datasets.remedy." + note.name(), !note.onlyInforms(), known));
   }
 
   private static @Nullable UnaryOperator<UploadOptions> proposedBy(

@@ -13,6 +13,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,6 +41,7 @@ record ModelRow(
     String name,
     ModelType kind,
     @Nullable String encoder,
+    boolean trees,
     String dataset,
     String datasetId,
     @Nullable String modelId,
@@ -64,9 +66,9 @@ record ModelRow(
     return estimate == null || shared.mixed().contains(datasetId) ? score : estimate.score();
   }
 
-  /** The model type and its encoder. */
-  String kindText() {
-    return RunTexts.model(kind, encoder);
+  /** The model type and its encoder or trees. */
+  String kindText(Translations texts) {
+    return new RunTexts(texts).withTrees(RunTexts.model(kind, encoder), trees);
   }
 
   private static @Nullable String encoderOf(Hyperparameters settings) {
@@ -101,6 +103,7 @@ record ModelRow(
             RunTexts.name(run),
             run.model(),
             encoderOf(run.hyperparameters()),
+            run.hasTrees(),
             datasets.of(run),
             Objects.requireNonNullElse(run.datasetId(), ""),
             result.modelId(),
@@ -120,6 +123,7 @@ record ModelRow(
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
         model.model(),
         encoderOf(model.hyperparameters()),
+        model.hyperparameters().trees(),
         datasets.of(model.dataset(), model.datasetId()),
         model.datasetId(),
         model.id(),
@@ -140,6 +144,7 @@ record ModelRow(
         RunTexts.name(run),
         run.model(),
         encoderOf(run.hyperparameters()),
+        false, // Checkpoints have only the network.
         datasets.of(run),
         run.datasetId() == null ? "" : run.datasetId(),
         null,

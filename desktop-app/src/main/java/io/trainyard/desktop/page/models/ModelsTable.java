@@ -68,7 +68,7 @@ final class ModelsTable extends TableView<ModelRow> {
     showEmpty();
 
     getColumns().add(column(texts.get("models.column.model"), 170, 140, ModelRow::name, "strong"));
-    getColumns().add(column(texts.get("models.column.kind"), 160, 112, ModelRow::kindText));
+    getColumns().add(column(texts.get("models.column.kind"), 160, 112, row -> row.kindText(texts)));
     getColumns().add(column(texts.get("models.column.dataset"), 170, 100, ModelRow::dataset));
     TableColumn<ModelRow, ModelRow> score = scoreColumn();
     getColumns().add(score);

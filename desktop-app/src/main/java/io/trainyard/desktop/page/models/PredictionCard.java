@@ -120,10 +120,10 @@ final class PredictionCard extends VBox {
     Estimate estimate = row.estimate();
     description.setText(
         score == null
-            ? texts.get("models.learning", row.kindText(), row.epoch(), row.epochs())
+            ? texts.get("models.learning", row.kindText(texts), row.epoch(), row.epochs())
             : texts.get(
                 "models.finished",
-                row.kindText(),
+                row.kindText(texts),
                 estimate == null ? tested(score) : new EstimateTexts(texts).expectation(estimate)));
   }
 

@@ -103,9 +103,10 @@ final class EndedRunsTable {
   }
 
   /** The name of an encoder would make the table wider than the window. */
-  private static Label modelType(RunView run) {
-    Label type = whole(new Label(run.model().name()));
-    type.setTooltip(new Tooltip(RunTexts.model(run)));
+  private Label modelType(RunView run) {
+    Label type =
+        whole(new Label(new RunTexts(texts).withTrees(run.model().name(), run.hasTrees())));
+    type.setTooltip(new Tooltip(new RunTexts(texts).model(run)));
     return type;
   }
 

@@ -130,7 +130,9 @@ public final class OverviewPage extends TitledPage {
     number.setMinWidth(22);
     HBox name =
         LabelFactory.line(
-            6, LabelFactory.strong(RunTexts.name(run)), LabelFactory.caption(RunTexts.model(run)));
+            6,
+            LabelFactory.strong(RunTexts.name(run)),
+            LabelFactory.caption(new RunTexts(texts).model(run)));
     name.setMinWidth(180);
     name.setPrefWidth(220);
     String reason = ReasonTexts.of(texts, run);

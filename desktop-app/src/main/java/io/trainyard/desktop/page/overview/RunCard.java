@@ -62,7 +62,7 @@ final class RunCard extends VBox {
     getStyleClass().addAll("card", "pickable");
     ModelTypeColour.mark(this, run.model());
     name.setMinWidth(40);
-    Label model = LabelFactory.caption(RunTexts.model(run));
+    Label model = LabelFactory.caption(new RunTexts(texts).model(run));
     model.setMinWidth(TYPE_WIDTH);
     HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
     curve.setPrefHeight(CURVE_HEIGHT);

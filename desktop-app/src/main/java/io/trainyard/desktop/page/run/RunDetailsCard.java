@@ -102,7 +102,7 @@ final class RunDetailsCard {
     LocalFormats formats = texts.formats();
     List<Fact> facts = new ArrayList<>();
     String dataset = context.connection().snapshot().get().datasets().of(run);
-    fact(facts, "model", RunTexts.model(run));
+    fact(facts, "model", new RunTexts(texts).model(run));
     fact(facts, "dataset", dataset);
     HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
     WorkerFacts workers = new WorkerFacts(texts, run);
@@ -114,10 +114,14 @@ final class RunDetailsCard {
     RunResult result = run.result();
     if (result != null) {
       Integer best = result.bestEpoch();
+      int folds = run.hyperparameters().folds();
       if (best != null) {
-        fact(facts, "bestEpoch", Integer.toString(best));
+        fact(facts, folds > 1 ? "meanBestEpoch" : "bestEpoch", Integer.toString(best));
       }
-      fact(facts, "parameters", formats.integer(result.parameters()));
+      fact(
+          facts,
+          "parameters",
+          (folds > 1 ? folds + " × " : "") + formats.integer(result.parameters()));
       fact(facts, "weights", "sha256 " + result.modelId().substring(0, 8) + "…");
       fact(facts, "size", formats.bytes(result.modelBytes()));
     }

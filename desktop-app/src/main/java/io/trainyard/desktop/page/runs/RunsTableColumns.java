@@ -71,7 +71,7 @@ final class RunsTableColumns {
     columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
-    columns.add(common("model", 136, RunTexts::model, ""));
+    columns.add(common("model", 136, new RunTexts(texts)::model, ""));
     columns.add(common("dataset", 124, this::dataset, ""));
     columns.add(hidden(testLoss()));
     columns.add(

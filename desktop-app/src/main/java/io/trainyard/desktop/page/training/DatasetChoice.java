@@ -185,13 +185,18 @@ final class DatasetChoice {
   private String factsOf(DatasetView dataset) {
     String shape =
         KindViews.of(dataset.kind())
-            .describeItem(texts, dataset.itemShape(), dataset.textColumns().size());
+            .describeItem(
+                texts, dataset.itemShape(), dataset.learnedColumns(), dataset.textColumns().size());
+    // How many items a run learns then depends on its folds.
+    String items =
+        Boolean.TRUE.equals(dataset.foldsLearnAll())
+            ? texts.get("training.items", dataset.items())
+            : texts.get("training.splitItems", dataset.trainingItems(), dataset.testItems());
     return texts.get(
         dataset.synthetic()
             ? "training.syntheticFacts"
             : dataset.numberLabel() == null ? "training.facts" : "training.numberFacts",
-        dataset.trainingItems(),
-        dataset.testItems(),
+        items,
         shape,
         dataset.classes());
   }

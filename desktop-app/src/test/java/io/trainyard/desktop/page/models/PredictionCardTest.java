@@ -156,6 +156,7 @@ class PredictionCardTest {
             "a",
             ModelType.MLP,
             "minilm",
+            false,
             "own",
             "id",
             "m",

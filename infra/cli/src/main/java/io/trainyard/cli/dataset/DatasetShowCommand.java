@@ -9,7 +9,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -41,14 +40,18 @@ public final class DatasetShowCommand extends ClusterCommand {
     line("name", DatasetText.names(view));
     line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
     line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
-    String shape =
-        view.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
     boolean texts = !view.textColumns().isEmpty();
     NumberLabel number = view.numberLabel();
+    String item =
+        texts && view.learnedColumns() == null
+            ? "text"
+            : DatasetText.item(view.itemShape(), view.learnedColumns());
     line(
         "items",
-        (texts ? "rows with text" : shape)
-            + (number == null ? ", " + view.classes() + " classes" : ""));
+        QuantityFormat.count(view.items())
+            + ", each with "
+            + item
+            + (number == null ? "; " + view.classes() + " classes" : ""));
     if (number != null) {
       line("label", DatasetText.numberLabel(view.labels().get(0), number));
     }
@@ -57,11 +60,14 @@ public final class DatasetShowCommand extends ClusterCommand {
     }
     line(
         "splits",
-        "%s training, %s validation, %s test"
+        "%s training, %s validation, %s test%s"
             .formatted(
                 QuantityFormat.count(view.trainingItems()),
                 QuantityFormat.count(view.validationItems()),
-                QuantityFormat.count(view.testItems())));
+                QuantityFormat.count(view.testItems()),
+                Boolean.TRUE.equals(view.foldsLearnAll())
+                    ? "; a run with folds learns and tests all in turn"
+                    : ""));
     line(
         "chunks",
         "%s, %s uncompressed, %s stored, %s"
@@ -70,7 +76,7 @@ public final class DatasetShowCommand extends ClusterCommand {
                 QuantityFormat.bytes(view.rawBytes()),
                 QuantityFormat.bytes(view.storedBytes()),
                 DatasetText.copies(view.copies())));
-    view.warnings().forEach(warning -> line("warning", warning));
+    view.warnings().forEach(warning -> line(DatasetText.labelOf(warning), warning));
   }
 
   private void line(String label, String value) {

@@ -3,9 +3,12 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoreAnswer;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats stored datasets for people. */
 public final class DatasetText {
@@ -39,6 +42,22 @@ public final class DatasetText {
   /** All names of a dataset, such as {@code iris, flowers}. */
   static String names(DatasetView dataset) {
     return String.join(", ", dataset.allNames());
+  }
+
+  /**
+   * What an item consists of.
+   *
+   * @param columns those of a table that are learned from. One can give thousands of numbers
+   */
+  static String item(List<Integer> shape, @Nullable Integer columns) {
+    return columns == null
+        ? shape.stream().map(String::valueOf).collect(Collectors.joining(" x ")) + " numbers"
+        : QuantityFormat.count(columns, "column") + " to learn from";
+  }
+
+  /** The word before a sentence of an import. */
+  static String labelOf(String sentence) {
+    return ImportNote.onlyInforms(sentence) ? "note" : "warning";
   }
 
   static String learnedAsText(List<String> columns) {

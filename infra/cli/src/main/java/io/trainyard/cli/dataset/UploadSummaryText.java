@@ -33,12 +33,12 @@ final class UploadSummaryText {
   }
 
   /**
-   * The items, their classes, the columns that are not plainly numbers, and the warnings, which
-   * also name the columns that are left out.
+   * The items, their classes, the columns that are not plainly numbers, and the notes and warnings,
+   * which also name the columns that are left out.
    */
   static List<String> of(UploadPreview preview) {
     UploadSummaryText text = new UploadSummaryText(preview);
-    text.add("items", text.items());
+    text.items();
     NumberLabel number = preview.numberLabel();
     if (number == null) {
       text.add("classes", text.classes());
@@ -46,7 +46,7 @@ final class UploadSummaryText {
       text.add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
     }
     text.columns();
-    preview.warnings().forEach(warning -> text.add("warning", warning));
+    preview.warnings().forEach(warning -> text.add(DatasetText.labelOf(warning), warning));
     return text.lines;
   }
 
@@ -54,23 +54,32 @@ final class UploadSummaryText {
     lines.add(Words.safe(("%-" + LABEL_WIDTH + "s").formatted(label) + text));
   }
 
-  private String items() {
-    String shape =
-        preview.itemShape().stream().map(String::valueOf).collect(Collectors.joining(" x "));
-    String test =
-        preview.testItems() > 0
-            ? "test items: " + QuantityFormat.count(preview.testItems())
-            : "one in six becomes a test item";
-    if (axes.isPresent()) {
-      return "%s %s of %s, %s"
-          .formatted(
-              QuantityFormat.count(preview.items()),
-              axes.get().items(),
-              QuantityFormat.count(preview.itemShape().get(1), axes.get().position()),
-              test);
+  private void items() {
+    String count = QuantityFormat.count(preview.items());
+    String items =
+        axes.map(
+                named ->
+                    "%s %s of %s"
+                        .formatted(
+                            count,
+                            named.items(),
+                            QuantityFormat.count(preview.itemShape().get(1), named.position())))
+            .orElseGet(
+                () ->
+                    count
+                        + ", each with "
+                        + DatasetText.item(preview.itemShape(), preview.learnedColumns()));
+    add("items", items);
+    add("test", test());
+  }
+
+  private String test() {
+    if (preview.testItems() > 0) {
+      return QuantityFormat.count(preview.testItems()) + " of them, which no run learns";
     }
-    String kind = textColumns().isEmpty() ? " of " + shape + " numbers, " : " with text, ";
-    return QuantityFormat.count(preview.items()) + kind + test;
+    return Boolean.TRUE.equals(preview.foldsLearnAll())
+        ? "a run with folds learns and tests all items in turn; other runs test on one in six"
+        : "one item in six, which no run learns";
   }
 
   private List<String> textColumns() {
@@ -106,16 +115,12 @@ final class UploadSummaryText {
     addGroup("dates", with(ColumnUse.DATE), ColumnPreview::name);
     addGroup(
         "gaps",
-        column -> column.gaps() > 0 && isLearned(column) && !column.hasTexts(),
+        column -> column.gaps() > 0 && column.learned() && !column.hasTexts(),
         column -> column.name() + " (" + QuantityFormat.count(column.gaps(), "empty cell") + ")");
   }
 
   private static Predicate<ColumnPreview> with(ColumnUse use) {
     return column -> column.use() == use && !column.hasTexts();
-  }
-
-  private static boolean isLearned(ColumnPreview column) {
-    return column.use() != ColumnUse.LEFT_OUT && column.use() != ColumnUse.CLASS;
   }
 
   private void addGroup(

@@ -5,16 +5,17 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.contract.model.PredictionList;
-import io.trainyard.contract.run.ModelType;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the model that made a prediction. */
+/**
+ * Names the model that made a prediction. The answer does not say whether it has trees or an
+ * encoder, so its type is left out.
+ */
 final class ModelText {
   private ModelText() {}
 
   static String of(Prediction prediction) {
     return of(
-        prediction.model(),
         prediction.runId(),
         prediction.runName(),
         prediction.stage(),
@@ -23,15 +24,13 @@ final class ModelText {
   }
 
   static String of(PredictionList list) {
-    return of(
-        list.model(), list.runId(), list.runName(), list.stage(), list.iteration(), list.epoch());
+    return of(list.runId(), list.runName(), list.stage(), list.iteration(), list.epoch());
   }
 
   private static String of(
-      ModelType model, String run, @Nullable String name, Stage stage, long iteration, int epoch) {
-    return "%s of run %s%s, %s, iteration %s (epoch %s)"
+      String run, @Nullable String name, Stage stage, long iteration, int epoch) {
+    return "Run %s%s, %s, iteration %s (epoch %s)"
         .formatted(
-            model,
             run,
             name == null ? "" : " (" + Words.printable(name) + ")",
             stage == Stage.FINAL ? "final model" : "newest checkpoint",

@@ -189,7 +189,7 @@ final class RunDetailsPrinter {
     RunResultText text = new RunResultText(result);
     line("test", text.test());
     if (validation != null) {
-      line("validation", ScoreText.value(validation) + " after the " + modelEpoch(result));
+      line("validation", ScoreText.value(validation) + " " + validated(result));
     }
     LearnedEpochsText.of(run).ifPresent(epochs -> line("epochs", epochs));
     line("time", text.times());
@@ -211,8 +211,21 @@ final class RunDetailsPrinter {
     optional("workers", details == null && count != null ? count.toString() : details);
   }
 
-  private static String modelEpoch(RunResult result) {
-    return result.bestEpoch() == null ? "last epoch" : "best epoch, " + result.bestEpoch();
+  /** With folds or trees, the figure is that of no single epoch. */
+  private String validated(RunResult result) {
+    int folds = run.hyperparameters().folds();
+    if (folds > 1) {
+      return "on the held-out items of "
+          + folds
+          + " folds"
+          + (run.hasTrees() ? ", for networks and trees together" : "");
+    }
+    if (run.hasTrees()) {
+      return "for network and trees together";
+    }
+    return result.bestEpoch() == null
+        ? "after the last epoch"
+        : "after the best epoch, " + result.bestEpoch();
   }
 
   private void confusion(Assessment of, RunResult result) {

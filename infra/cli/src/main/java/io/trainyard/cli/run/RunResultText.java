@@ -5,7 +5,6 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.NumberErrors;
 import java.util.List;
 
@@ -41,10 +40,7 @@ public record RunResultText(RunResult result) {
 
   public String size(Hyperparameters settings) {
     int folds = settings.folds();
-    boolean trees =
-        settings.trees()
-            && result.findings().stream()
-                .noneMatch(one -> one.code().equals(FindingCode.WITHOUT_TREES.name()));
+    boolean trees = settings.trees() && !result.lacksTrees();
     return (folds == 1 ? "" : folds + " networks of ")
         + QuantityFormat.count(result.parameters())
         + (trees ? " parameters with trees, " : " parameters, ")

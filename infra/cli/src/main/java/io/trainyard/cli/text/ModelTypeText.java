@@ -8,20 +8,24 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a model type together with its encoder, as one word: {@code MLP+resnet18}. */
+/** Formats a model type together with its encoder or trees, as one word: {@code MLP+resnet18}. */
 public final class ModelTypeText {
   private ModelTypeText() {}
 
   public static String of(ModelType model, Hyperparameters settings) {
-    return of(model, Encoder.of(settings).map(Encoder::key).orElse(null));
+    return of(model, settings, settings.trees());
   }
 
   public static String of(RunView run) {
-    return of(run.model(), run.hyperparameters());
+    return of(run.model(), run.hyperparameters(), run.hasTrees());
   }
 
   public static String of(SearchView search) {
     return of(search.model(), search.encoder());
+  }
+
+  private static String of(ModelType model, Hyperparameters settings, boolean trees) {
+    return of(model, Encoder.of(settings).map(Encoder::key).orElse(null)) + (trees ? "+trees" : "");
   }
 
   private static String of(ModelType model, @Nullable String encoder) {

@@ -2,6 +2,7 @@ package io.trainyard.cli.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
@@ -9,6 +10,8 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import java.io.IOException;
@@ -41,7 +44,8 @@ class DatasetAddCommandTest extends DatasetAddFixture {
     assertThat(cluster.lines())
         .containsExactly(
             "Starting the default local cluster ...",
-            "items    149 of 2 numbers, one in six becomes a test item",
+            "items    149, each with 2 columns to learn from",
+            "test     one item in six, which no run learns",
             "classes  3 in species: setosa 50, versicolor 50, virginica 49",
             "iris is stored with the id d1.",
             "149 items in 3 chunks, 1.5 kB uncompressed, 1.4 kB stored, one copy; source: upload;"
@@ -189,5 +193,25 @@ class DatasetAddCommandTest extends DatasetAddFixture {
 
     assertThat(cluster.run("dataset", "discard", "5d0c")).isZero();
     assertThat(cluster.lines()).containsExactly("Upload 5d0c was discarded.");
+  }
+
+  @Test
+  void countsColumnsAndTellsNotesFromWarningsAndSaysThatFoldsTestAll() throws IOException {
+    String list = ImportNote.READ_AS_LISTS.sentence("extras", "wifi");
+    String loss = ImportNote.ROW_WITHOUT_CLASS.sentence();
+    ObjectNode upload = (ObjectNode) Json.tree(Json.bytes(good()));
+    ObjectNode preview = upload.withObjectProperty("preview").put("foldsLearnAll", true);
+    preview.putArray("itemShape").add(301);
+    preview.putArray("warnings").add(list).add(loss);
+    answers(Json.read(Json.bytes(upload), StagedUpload.class));
+
+    assertThat(cluster.run("dataset", "add", "" + table)).as(cluster.err()).isZero();
+
+    assertThat(cluster.lines())
+        .contains(
+            "items    149, each with 2 columns to learn from",
+            "test     a run with folds learns and tests all items in turn; other runs test on one in six",
+            "note     " + list,
+            "warning  " + loss);
   }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PredictCommandTest {
   private static final Pattern PICTURE = Pattern.compile("name=\"pictures\"; filename=\"(.*?)\"");
   private static final String MODEL_LINE =
-      "MLP of run r-0d5e8b17c2a94f63 (first try), final model, iteration 860 (epoch 20)";
+      "Run r-0d5e8b17c2a94f63 (first try), final model, iteration 860 (epoch 20)";
 
   @TempDir Path folder;
   private final CommandTestCluster cluster = new CommandTestCluster();

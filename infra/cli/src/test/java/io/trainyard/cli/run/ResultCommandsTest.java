@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
+import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
@@ -26,10 +27,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultCommandsTest {
   private static final String ASSESSMENT = "/api/v1/models/r-1/assessment";
@@ -191,5 +196,46 @@ class ResultCommandsTest {
 
     assertThat(file).content().contains("page");
     assertThat(cluster.out()).contains("items of the data");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 'of 5 folds, for networks and trees together'",
+    "1, % for network and trees together"
+  })
+  void aModelWithTreesIsNamedSoAndItsValidationIsThatOfNoEpoch(int folds, String validation)
+      throws IOException {
+    RunView run = withTrees(folds, null);
+    try (CommandTestCluster own = new CommandTestCluster()) {
+      own.on("/api/v1/runs", new RunList(List.of(run), 1)).on("/api/v1/runs/r-1", run);
+      own.refusing(ASSESSMENT, ErrorCode.MODEL_NOT_FOUND, "The model was removed.");
+
+      assertThat(own.run("show", "last")).as(own.err()).isZero();
+
+      assertThat(own.out())
+          .contains("model       MLP+trees", validation)
+          .doesNotContain("after the");
+    }
+  }
+
+  @Test
+  void aListDoesNotNameTreesThatTheWorkerCouldNotGrow() throws IOException {
+    RunResult result = Objects.requireNonNull(ExampleRuns.succeeded("r-1").result());
+    Assessment lacking =
+        Assessment.of(result, List.of())
+            .withFindings(List.of(FindingCode.WITHOUT_TREES.with(Remedy.inspect())));
+
+    assertThat(ModelTypeText.of(withTrees(5, result.withAssessment(lacking).withoutConfusion())))
+        .isEqualTo("MLP");
+  }
+
+  private static RunView withTrees(int folds, @Nullable RunResult result) throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-1")));
+    json.put("model", "MLP")
+        .withObjectProperty("hyperparameters")
+        .put("trees", true)
+        .put("folds", folds);
+    return Json.read(
+        Json.bytes(result == null ? json : json.putPOJO("result", result)), RunView.class);
   }
 }

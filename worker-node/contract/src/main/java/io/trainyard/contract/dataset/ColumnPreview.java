@@ -51,6 +51,11 @@ public record ColumnPreview(
     this(name, use, reason, gaps, distinct, values, lowest, highest, example, null);
   }
 
+  /** Whether a model learns from the column. */
+  public boolean learned() {
+    return use != ColumnUse.LEFT_OUT && use != ColumnUse.CLASS;
+  }
+
   /** Whether the column is learned from as text. */
   public boolean hasTexts() {
     return Boolean.TRUE.equals(text);

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param textColumns the columns of a table that are learned from as text
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
+ * @param learnedColumns how many columns of a table are learned from, texts too; null for other
+ *     data, and for older datasets
+ * @param foldsLearnAll true if a run with folds learns and tests all items in turn; null if the
+ *     test items stay apart
  */
 public record DatasetView(
     String id,
@@ -47,7 +51,59 @@ public record DatasetView(
     List<Long> classItems,
     List<String> otherNames,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> textColumns,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer learnedColumns,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll) {
+  public DatasetView(
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      Instant storedAt,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      long trainingItems,
+      long validationItems,
+      long testItems,
+      int chunks,
+      long rawBytes,
+      long storedBytes,
+      int copies,
+      List<String> warnings,
+      @Nullable String kind,
+      @Nullable List<Long> classItems,
+      @Nullable List<String> otherNames,
+      @Nullable List<String> textColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable Integer learnedColumns,
+      @Nullable Boolean foldsLearnAll) {
+    this.id = id;
+    this.name = name;
+    this.source = source;
+    this.synthetic = synthetic;
+    this.storedAt = storedAt;
+    this.itemShape = List.copyOf(itemShape);
+    this.classes = classes;
+    this.labels = List.copyOf(labels);
+    this.trainingItems = trainingItems;
+    this.validationItems = validationItems;
+    this.testItems = testItems;
+    this.chunks = chunks;
+    this.rawBytes = rawBytes;
+    this.storedBytes = storedBytes;
+    this.copies = copies;
+    this.warnings = List.copyOf(warnings);
+    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
+    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
+    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
+    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+    this.numberLabel = numberLabel;
+    this.learnedColumns = learnedColumns;
+    this.foldsLearnAll = foldsLearnAll;
+  }
+
+  /** Creates the view of a dataset whose test items stay apart. */
   public DatasetView(
       String id,
       String name,
@@ -70,27 +126,30 @@ public record DatasetView(
       @Nullable List<String> otherNames,
       @Nullable List<String> textColumns,
       @Nullable NumberLabel numberLabel) {
-    this.id = id;
-    this.name = name;
-    this.source = source;
-    this.synthetic = synthetic;
-    this.storedAt = storedAt;
-    this.itemShape = List.copyOf(itemShape);
-    this.classes = classes;
-    this.labels = List.copyOf(labels);
-    this.trainingItems = trainingItems;
-    this.validationItems = validationItems;
-    this.testItems = testItems;
-    this.chunks = chunks;
-    this.rawBytes = rawBytes;
-    this.storedBytes = storedBytes;
-    this.copies = copies;
-    this.warnings = List.copyOf(warnings);
-    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
-    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
-    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
-    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
-    this.numberLabel = numberLabel;
+    this(
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        trainingItems,
+        validationItems,
+        testItems,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        warnings,
+        kind,
+        classItems,
+        otherNames,
+        textColumns,
+        numberLabel,
+        null,
+        null);
   }
 
   /** Creates the view of a dataset with classes. */
@@ -281,6 +340,8 @@ public record DatasetView(
         classItems,
         newOtherNames,
         textColumns,
-        numberLabel);
+        numberLabel,
+        learnedColumns,
+        foldsLearnAll);
   }
 }

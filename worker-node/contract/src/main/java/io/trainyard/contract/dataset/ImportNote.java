@@ -161,6 +161,38 @@ public enum ImportNote {
     }
   }
 
+  /** Whether the note only says how the data was handled, and names no loss and no doubt. */
+  public boolean onlyInforms() {
+    return switch (this) {
+      case NUMBERS_FROM_TABLE,
+          VALUES_RARE,
+          VALUES_COUNTLESS,
+          READ_AS_LISTS,
+          READ_AS_PARTS,
+          PICTURES_SCALED,
+          CLASSES_FROM_TABLE,
+          CLASSES_FROM_NAMES,
+          DEEP_PICTURES,
+          EQUAL_ITEMS,
+          IDS_GROUPED,
+          PERSONS_GROUPED,
+          SPLIT_BY_COLUMN,
+          SPLIT_BY_ORDER,
+          READ_AS_RECORDINGS,
+          SENSORS_JOINED,
+          TIMES_SORTED,
+          RECORDINGS_STRETCHED,
+          WINDOWS_CUT ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** The same for a sentence; false if it states none of these notes. */
+  public static boolean onlyInforms(String sentence) {
+    return find(sentence).filter(found -> found.note().onlyInforms()).isPresent();
+  }
+
   /** The sentence with these values. */
   public String sentence(Object... values) {
     return english.fill(values);

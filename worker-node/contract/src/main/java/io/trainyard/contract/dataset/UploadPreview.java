@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
  * @param dataWarnings those of the warnings that concern the honesty of scores, with their options
+ * @param foldsLearnAll as in {@link DatasetView}
  */
 public record UploadPreview(
     String kind,
@@ -36,7 +37,8 @@ public record UploadPreview(
     List<ItemSample> samples,
     List<ColumnPreview> tableColumns,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -79,7 +81,8 @@ public record UploadPreview(
       List<ItemSample> samples,
       @Nullable List<ColumnPreview> tableColumns,
       @Nullable NumberLabel numberLabel,
-      @Nullable List<DataWarning> dataWarnings) {
+      @Nullable List<DataWarning> dataWarnings,
+      @Nullable Boolean foldsLearnAll) {
     this.kind = kind;
     this.itemShape = List.copyOf(itemShape);
     this.columns = List.copyOf(columns);
@@ -93,6 +96,39 @@ public record UploadPreview(
     this.tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
     this.numberLabel = numberLabel;
     this.dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
+    this.foldsLearnAll = foldsLearnAll;
+  }
+
+  /** Creates the preview of an upload whose test items stay apart. */
+  public UploadPreview(
+      String kind,
+      List<Integer> itemShape,
+      List<String> columns,
+      long items,
+      long testItems,
+      List<ClassCount> balance,
+      long faults,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      List<ItemSample> samples,
+      @Nullable List<ColumnPreview> tableColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable List<DataWarning> dataWarnings) {
+    this(
+        kind,
+        itemShape,
+        columns,
+        items,
+        testItems,
+        balance,
+        faults,
+        firstFaults,
+        warnings,
+        samples,
+        tableColumns,
+        numberLabel,
+        dataWarnings,
+        null);
   }
 
   /** Creates the preview of an upload with classes. */
@@ -122,5 +158,12 @@ public record UploadPreview(
         tableColumns,
         null,
         null);
+  }
+
+  /** How many columns of a table are learned from, texts too; null for other data. */
+  public @Nullable Integer learnedColumns() {
+    return tableColumns.isEmpty()
+        ? null
+        : (int) tableColumns.stream().filter(ColumnPreview::learned).count();
   }
 }

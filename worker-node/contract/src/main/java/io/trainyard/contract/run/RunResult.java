@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *     number
  * @param testErrors set if the label is a number; {@code testAccuracy} is then 0
  * @param estimate the score to expect on new items; null if no item was held out
- * @param findings what holds the model back, the most urgent first; empty in lists of runs
+ * @param findings what holds the model back, the most urgent first; lists of runs have only the one
+ *     that trees are missing
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunResult(
@@ -167,10 +169,25 @@ public record RunResult(
     return bestEpoch != null && bestEpoch < epochs;
   }
 
-  /** A copy without the confusion matrix, the points and the findings, which can be large. */
+  /** Whether the worker could not grow the trees that the settings ask for. */
+  public boolean lacksTrees() {
+    return findings.stream().anyMatch(RunResult::deniesTrees);
+  }
+
+  private static boolean deniesTrees(Finding finding) {
+    return finding.code().equals(FindingCode.WITHOUT_TREES.name());
+  }
+
+  /**
+   * A copy without the confusion matrix, the points and the findings, which can be large. The
+   * finding that trees are missing stays, because lists name the model by it.
+   */
   public RunResult withoutConfusion() {
     return with(
-        List.of(), testErrors == null ? null : testErrors.withoutPoints(), estimate, List.of());
+        List.of(),
+        testErrors == null ? null : testErrors.withoutPoints(),
+        estimate,
+        findings.stream().filter(RunResult::deniesTrees).toList());
   }
 
   public RunResult withAssessment(Assessment assessment) {

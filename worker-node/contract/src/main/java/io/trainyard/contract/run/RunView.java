@@ -363,4 +363,9 @@ public record RunView(
         null,
         null);
   }
+
+  /** Whether its model has trees, or is to get them. */
+  public boolean hasTrees() {
+    return hyperparameters.trees() && (result == null || !result.lacksTrees());
+  }
 }

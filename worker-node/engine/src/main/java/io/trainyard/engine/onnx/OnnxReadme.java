@@ -37,6 +37,7 @@ final class OnnxReadme {
     int last = outputs.size() - 1;
     return templates(model.provenance(), model.threshold(), inputs)
         .with("outputs", outputs.stream().map(OnnxReadme::row).toList())
+        .with("trees", !model.trees().get(0).byKind().isEmpty())
         .with("marks", model.familiarity() != null)
         .with("mark", outputs.get(last).getName())
         .with("markIndex", last);

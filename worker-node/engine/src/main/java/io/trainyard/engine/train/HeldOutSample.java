@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param share of all items, from 0 to 1
  */
-record HeldOutSample(double share, int outputs) {
+public record HeldOutSample(double share, int outputs) {
   private static final int MOST_ITEMS = 20_000;
   private static final int MOST_NUMBERS = 2_000_000;
 
@@ -20,6 +20,11 @@ record HeldOutSample(double share, int outputs) {
   static HeldOutSample of(long items, int outputs) {
     double most = Math.min(MOST_ITEMS, MOST_NUMBERS / outputs);
     return new HeldOutSample(Math.min(1, most / Math.max(1, items)), outputs);
+  }
+
+  /** Whether all answers are kept, without which folds cannot learn the test items. */
+  public static boolean keepsAll(long items, int outputs) {
+    return of(items, outputs).share() == 1;
   }
 
   boolean contains(long index) {

@@ -2,6 +2,7 @@ package io.trainyard.engine.onnx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
@@ -95,6 +96,23 @@ class OnnxPackageTest {
             TableSample.category("```\\u0041", "\"a\"", "b\nc"),
             TableSample.number("signed up", 1.7e9, 1e7));
     assertAnswerForTheExample(columns);
+  }
+
+  @Test
+  void theReadmeNamesTheItemsOfAList() throws Exception {
+    List<CellPart> items =
+        List.of(
+            CellPart.flag(CellPart.Kind.ITEM, 0, "tv"),
+            CellPart.flag(CellPart.Kind.ITEM, 0, "spa"));
+    TableSample table =
+        TableSample.ofExample(
+            List.of(
+                new InputColumn.CategoryInput(
+                    "extras", List.of("tv", "tv|spa"), "tv", List.of(), "tv", items, null)));
+    unpack(table.train(), table.preparation());
+
+    assertThat(Files.readString(folder.resolve("README.md")))
+        .contains("between its items: tv, spa, or another text");
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -106,6 +107,17 @@ class TreeExportTest {
                 "shop", OnnxTensor.createTensor(runtime, shops),
                 "length", OnnxTensor.createTensor(runtime, lengths)));
     assertThat(model.predictNumbers(List.of(row("b", 6)))[0][1]).isGreaterThan(0.9f);
+  }
+
+  @Test
+  void theReadmeOfTheOnnxExportNamesTheTrees() throws IOException {
+    Path export = folder.resolve("onnx.zip");
+    try (OutputStream out = Files.newOutputStream(export)) {
+      OnnxPackage.write(ModelFile.readParameters(file()), TABLE, TrainedSamples.NO_WEIGHTS, out);
+    }
+    ExampleRuns.unpack(export, folder);
+
+    assertThat(Files.readString(folder.resolve("README.md"))).startsWith("# MLP model with trees");
   }
 
   @Test

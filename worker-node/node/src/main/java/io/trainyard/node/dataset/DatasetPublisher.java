@@ -4,10 +4,12 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.train.HeldOutSample;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes stored chunks as a dataset: writes the manifest and then the row in the table.
@@ -162,6 +165,18 @@ final class DatasetPublisher {
             .flatMap(one -> one.texts().stream())
             .map(TextColumn::name)
             .toList(),
-        NumberLabel.of(manifest.preparation()));
+        NumberLabel.of(manifest.preparation()),
+        manifest.preparation() instanceof TablePreparation table
+            ? table.learnedColumns().size()
+            : null,
+        foldsLearnAll(
+            Boolean.TRUE.equals(manifest.testDrawn()),
+            manifest.training().items() + manifest.validation().items() + manifest.test().items(),
+            manifest.classes()));
+  }
+
+  /** Null for no, as in REST. */
+  static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
+    return testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes)) ? true : null;
   }
 }

@@ -75,7 +75,11 @@ final class UploadReader {
           samples,
           dataset.tableColumns(),
           NumberLabel.of(dataset.preparation()),
-          dataset.arrangement().warnings());
+          dataset.arrangement().warnings(),
+          DatasetPublisher.foldsLearnAll(
+              dataset.arrangement().splits().testDrawn(),
+              dataset.items(),
+              dataset.balance().counts().size()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

@@ -14,6 +14,8 @@ import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Score;
@@ -25,7 +27,9 @@ import io.trainyard.node.service.Models;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -192,6 +196,13 @@ public final class ModelService implements Models {
     return ((RunPhase.Succeeded) run.phase()).result();
   }
 
+  private static Hyperparameters withoutTrees(Hyperparameters asked) {
+    Map<String, Object> additional = new HashMap<>(asked.additional());
+    additional.remove(HyperparameterCatalog.TREES.key());
+    return new Hyperparameters(
+        asked.epochs(), asked.batchSize(), asked.learningRate(), asked.seed(), additional);
+  }
+
   private static ModelView view(Run run, RunRegistry registry) {
     RunResult result = resultOf(run);
     return new ModelView(
@@ -201,7 +212,9 @@ public final class ModelService implements Models {
         run.spec().model(),
         run.datasetId() == null ? "" : run.datasetId(),
         run.spec().dataset(),
-        run.spec().hyperparameters(),
+        result.lacksTrees()
+            ? withoutTrees(run.spec().hyperparameters())
+            : run.spec().hyperparameters(),
         result.epochs(),
         result.testAccuracy(),
         result.parameters(),

@@ -299,4 +299,15 @@ class StagedUploadsTest {
     assertCode(ErrorCode.BUSY, () -> uploads.stage(more));
     assertThat(uploads.list().uploads()).hasSize(32);
   }
+
+  @Test
+  void foldsLearnAllItemsUnlessTheTestIsSizedOrByTimeOrTheItemsAreTooMany() throws IOException {
+    assertThat(uploads.stage(table("drawn", rows(60))).preview().foldsLearnAll()).isTrue();
+    for (Map<String, String> apart : List.of(Map.of("testShare", "0.2"), Map.of("split", "time"))) {
+      DatasetUpload upload =
+          new DatasetUpload("o", table("o", rows(60)).content(), UploadOptions.of(apart));
+      assertThat(uploads.stage(upload).preview().foldsLearnAll()).isNull();
+    }
+    assertThat(uploads.stage(table("many", rows(20_001))).preview().foldsLearnAll()).isNull();
+  }
 }

@@ -9,23 +9,36 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
+import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
+import io.trainyard.contract.journal.JournalEvent.Started;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ModelServiceTest {
   private final InMemoryJournal journal = new InMemoryJournal();
@@ -98,6 +111,28 @@ class ModelServiceTest {
         () -> service.setThreshold("run-c", new Threshold(1)),
         ErrorCode.INVALID_REQUEST,
         "below 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aModelHasTreesOnlyIfTheyGrew(boolean grew) {
+    Owner owner = scenario.worker("worker-2");
+    Hyperparameters asked = new Hyperparameters(1, 8, 0.01, 1, Map.of("trees", true));
+    RunResult result = result("feed0003");
+    Assessment assessment =
+        Assessment.of(result, List.of())
+            .withFindings(
+                grew ? List.of() : List.of(FindingCode.WITHOUT_TREES.with(Remedy.inspect())));
+    scenario
+        .then(
+            Submitted.of(
+                "run-c", new RunSpec(ModelType.MLP, "table", asked, null, List.of()), "hash"))
+        .opened("run-c", 1)
+        .then(new Claimed("run-c", 1, owner))
+        .then(new Started("run-c", 1, owner, 0, Instant.EPOCH, Instant.EPOCH))
+        .then(new Succeeded("run-c", 1, owner, result.withAssessment(assessment)));
+
+    assertThat(service.find("run-c").hyperparameters().trees()).isEqualTo(grew);
   }
 
   @Test

@@ -2,6 +2,11 @@ package io.trainyard.node.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
@@ -121,6 +126,20 @@ class ReportPageTest {
   }
 
   @Test
+  void saysIfTheFoldsLearnedTheTestItems() throws Exception {
+    ReportContent folds = plain.unusual();
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.DATASET).orElseThrow());
+    DatasetView drawn = Json.read(Json.bytes(json.put("foldsLearnAll", true)), DatasetView.class);
+
+    assertThat(
+            text(
+                parse(
+                    new ReportContent(
+                        folds.run(), drawn, null, folds.assessment(), folds.epochs()))))
+        .contains(" test; the folds learned and tested all in turn");
+  }
+
+  @Test
   void foldsSteeringRecordingsAndShortenedListsAreExplained() throws Exception {
     Document page = parse(plain.unusual());
 
@@ -129,7 +148,8 @@ class ReportPageTest {
             "A model of mnist",
             "See the worst mistakes.",
             "not clearly better than that of guessing",
-            "in each of 5 folds",
+            "in each of 5 folds, boosted trees and a random forest",
+            "The curves show the network alone",
             "on average, the folds kept epoch 2",
             "a user asked to change settings",
             "The mean of 5 folds.",

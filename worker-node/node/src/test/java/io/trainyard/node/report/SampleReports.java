@@ -60,7 +60,7 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
   /** Has the parts of the templates that {@link #content} leaves out. */
   ReportContent unusual() throws IOException {
     ObjectNode run = golden(Route.RUN);
-    run.withObjectProperty("hyperparameters").put("folds", 5);
+    run.withObjectProperty("hyperparameters").put("folds", 5).put("trees", true);
     run.withObjectProperty("result").put("bestEpoch", 2);
     Steering steering = new Steering(SteerKey.LEARNING_RATE, 1, 1, Instant.EPOCH, null);
     run.putArray("steering").add(Json.tree(Json.bytes(steering)));

@@ -6,26 +6,35 @@ import io.trainyard.contract.score.MemberScore;
 import io.trainyard.contract.score.RoundedEstimate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** Says how good the network and the trees of a model are alone. */
+/**
+ * Says what a model with trees consists of, how much each part counts, and how good it is alone.
+ */
 public record MemberSentence(Sentences sentences, Locale locale) {
   public static final MemberSentence PLAIN = new MemberSentence(Sentences.PLAIN, Locale.US);
 
   /** Empty for a model without trees. */
   public Optional<String> of(Assessment assessment) {
     Estimate estimate = assessment.estimate();
-    if (estimate == null || assessment.members().isEmpty()) {
+    if (estimate == null) {
       return Optional.empty();
     }
-    String all =
+    List<String> all =
         assessment.members().stream()
             .filter(member -> Double.isFinite(member.value()))
             .flatMap(member -> text(member, estimate.rounded()).stream())
-            .collect(Collectors.joining(", "));
-    return Optional.of(sentences.get("verdict.members", all));
+            .toList();
+    int last = all.size() - 1;
+    if (last < 1) {
+      return Optional.empty();
+    }
+    String first = String.join(", ", all.subList(0, last));
+    return Optional.of(
+        sentences.get(
+            "verdict.members", sentences.get("verdict.members.last", first, all.get(last))));
   }
 
   /** With the digits of the verdict. */
@@ -36,6 +45,7 @@ public record MemberSentence(Sentences sentences, Locale locale) {
     String score =
         sentences.get(
             "verdict.bar." + estimate.metric().word(), RoundedEstimate.text(figure, locale));
-    return sentences.find("verdict.member." + member.member(), score);
+    String weight = String.format(locale, "%.2f", member.weight());
+    return sentences.find("verdict.member." + member.member(), weight, score);
   }
 }

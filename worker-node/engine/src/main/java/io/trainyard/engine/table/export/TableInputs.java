@@ -1,6 +1,7 @@
 package io.trainyard.engine.table.export;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -66,10 +67,15 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
 
   private static String value(InputColumn column) {
     if (column instanceof CategoryInput category) {
-      return category.words().stream()
-              .limit(MOST_WORDS)
-              .map(Templates::cell)
-              .collect(Collectors.joining(", "))
+      List<String> items =
+          category.parts().stream()
+              .filter(part -> part.kind() == CellPart.Kind.ITEM)
+              .map(CellPart::text)
+              .toList();
+      String intro = items.isEmpty() ? "" : "a list with \\|, ; or , between its items: ";
+      return intro
+          + (items.isEmpty() ? category.words() : items)
+              .stream().limit(MOST_WORDS).map(Templates::cell).collect(Collectors.joining(", "))
           + ", or another text";
     }
     return switch (((NumberInput) column).syntax()) {

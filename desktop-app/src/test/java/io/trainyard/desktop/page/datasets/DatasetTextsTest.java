@@ -1,0 +1,27 @@
+package io.trainyard.desktop.page.datasets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class DatasetTextsTest {
+  private final DatasetTexts words = new DatasetTexts(new Translations(Language.ENGLISH));
+
+  @Test
+  void aTableCountsItsColumnsAndSaysThatFoldsTestAll() throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.UPLOAD_STAGE).orElseThrow());
+    json.withObjectProperty("preview").put("foldsLearnAll", true).putArray("itemShape").add(301);
+    StagedUpload upload = Json.read(Json.bytes(json), StagedUpload.class);
+
+    assertThat(words.facts(upload.preview())).contains(" 2 inputs");
+    assertThat(words.previewNotes(upload)).anyMatch(line -> line.contains("all items in turn"));
+  }
+}
