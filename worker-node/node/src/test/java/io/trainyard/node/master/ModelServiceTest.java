@@ -29,7 +29,6 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +128,7 @@ class ModelServiceTest {
                 "run-c", new RunSpec(ModelType.MLP, "table", asked, null, List.of()), "hash"))
         .opened("run-c", 1)
         .then(new Claimed("run-c", 1, owner))
-        .then(new Started("run-c", 1, owner, 0, Instant.EPOCH, Instant.EPOCH))
+        .then(new Started("run-c", 1, owner, 0, RunScenario.START, RunScenario.START))
         .then(new Succeeded("run-c", 1, owner, result.withAssessment(assessment)));
 
     assertThat(service.find("run-c").hyperparameters().trees()).isEqualTo(grew);
