@@ -37,7 +37,7 @@ public final class JoinCommand implements Callable<Integer> {
   private List<String> token = List.of();
 
   @Option(names = "--workers", paramLabel = "N")
-  private int workers = Topology.standard().workers();
+  private @Nullable Integer workers;
 
   @Option(names = "--threads", paramLabel = "N")
   private @Nullable Integer threads;
@@ -54,11 +54,11 @@ public final class JoinCommand implements Callable<Integer> {
     GatewayAddress gateway = GatewayAddress.parse(address);
     TrainyardHome own = console.ownHome();
     JoinedHome joined = new JoinedHome(own);
-    if (workers < 1) {
+    if (workers != null && workers < 1) {
       throw new UsageException("--workers must be at least 1.");
     }
     // Before the token is used up, because all three can be refused.
-    Topology topology = Topology.joined(workers);
+    Topology topology = Topology.joined(workers == null ? Topology.standard().workers() : workers);
     ThreadLimit limit = threads == null ? null : new ThreadLimit(threads);
     RequestedPorts ports =
         RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", ""));
@@ -104,7 +104,10 @@ public final class JoinCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     TrainyardHome home = console.home();
     SupervisorClient supervisorClient = new SupervisorClient(home);
-    SupervisorOptions wanted = SupervisorOptions.of(home, topology, ports).withThreads(limit);
+    SupervisorOptions wanted =
+        SupervisorOptions.of(home, topology, ports)
+            .withThreads(limit)
+            .withExtraWorkers(workers == null);
     LocalClusterStatus ready =
         new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
     UpCommand.rejectOtherThreads(threads, ready);

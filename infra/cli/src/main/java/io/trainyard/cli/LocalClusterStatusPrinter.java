@@ -43,6 +43,11 @@ final class LocalClusterStatusPrinter {
           "Data of an incompatible configuration was moved to " + status.movedAside() + ".");
     }
     printServices(status);
+    if (status.countExtraWorkers() > 0) {
+      console.print(
+          "Extra workers for searches: %d. They stop a minute after their last work."
+              .formatted(status.countExtraWorkers()));
+    }
   }
 
   void printServices(LocalClusterStatus status) {

@@ -82,6 +82,7 @@ public final class RotateCommand implements Callable<Integer> {
         ports.put(service.name(), Integer.valueOf(address.substring(address.lastIndexOf(':') + 1)));
       }
     }
-    return new SupervisorOptions(home, topology, new RequestedPorts(ports, true));
+    return new SupervisorOptions(home, topology, new RequestedPorts(ports, true))
+        .withExtraWorkers(topology.equals(kind));
   }
 }

@@ -76,7 +76,8 @@ public final class UpCommand implements Callable<Integer> {
     SupervisorClient supervisorClient = new SupervisorClient(home);
     SupervisorOptions wanted =
         SupervisorOptions.of(home, topology(), ports())
-            .withThreads(threads == null ? null : new ThreadLimit(threads));
+            .withThreads(threads == null ? null : new ThreadLimit(threads))
+            .withExtraWorkers(workers == null);
     if (wanted.topology().isJoined() && (full || servicesOnly || share)) {
       throw new UsageException(
           "This computer has joined the cluster of another one, so it starts only workers. For a"

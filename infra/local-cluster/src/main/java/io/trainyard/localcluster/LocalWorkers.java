@@ -10,6 +10,7 @@ import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.SupervisorThread;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,7 +24,9 @@ public final class LocalWorkers {
   private final PortGuard portGuard;
   private final RequestedPorts ports;
   private final SupervisorThread supervisorThread;
+  private final List<String> extra = new ArrayList<>();
   private LocalClusterConfig config;
+  private boolean changedByUser;
 
   LocalWorkers(
       LocalClusterConfig config,
@@ -61,7 +64,34 @@ public final class LocalWorkers {
     }
     Service worker = nextWorker(now);
     start(worker);
+    changedByUser = true;
     return worker.name();
+  }
+
+  /** The number of workers without the {@link ExtraWorkers}. */
+  public synchronized int countRegular() {
+    return config.endpoints().servicesOf(ServiceKind.WORKER).size() - extra.size();
+  }
+
+  /** The names of the {@link ExtraWorkers}. */
+  synchronized List<String> extra() {
+    return List.copyOf(extra);
+  }
+
+  /** Does nothing once the user has added or removed a worker, and so chosen their number. */
+  synchronized void addExtra() throws IOException {
+    if (!changedByUser) {
+      Service worker = nextWorker(config.endpoints());
+      start(worker);
+      extra.add(worker.name());
+    }
+  }
+
+  /** Does nothing if the user has removed it meanwhile. */
+  synchronized void removeExtra(String name) throws IOException {
+    if (extra.remove(name)) {
+      stop(Service.named(name));
+    }
   }
 
   /** Starts an additional service. Returns before it is ready. */
@@ -101,7 +131,13 @@ public final class LocalWorkers {
       throw new LocalClusterException(
           name + " is the last worker and stays; `trainyard down` stops the whole cluster.");
     }
+    changedByUser = true;
+    extra.remove(name);
     stop(worker);
+    if (countRegular() == 0) {
+      // One must stay after the search.
+      extra.remove(0);
+    }
   }
 
   /** A number is free once the worker that had it has exited. */

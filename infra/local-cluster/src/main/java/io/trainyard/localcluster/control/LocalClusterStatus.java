@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The status of the local cluster, as its supervisor reports it in JSON.
  *
  * @param topology {@code default} or {@code full}
+ * @param workers without the extra ones that run for searches
  * @param copies how many copies the cluster keeps of each chunk
  * @param services in the order in which status output lists them; empty until the ports are chosen
  * @param memory resident bytes of the supervisor (as {@code supervisor}) and of each service, if
@@ -37,6 +39,17 @@ public record LocalClusterStatus(
     services = List.copyOf(services);
     memory = Map.copyOf(memory);
     excerpt = List.copyOf(excerpt);
+  }
+
+  /** How many further workers run only as long as there are searches. */
+  public long countExtraWorkers() {
+    return Math.max(
+        0,
+        services.stream()
+                .filter(service -> service.kind() == ServiceKind.WORKER)
+                .filter(service -> service.state() != ServiceStatus.State.STOPPING)
+                .count()
+            - workers);
   }
 
   /** The bytes of all processes. Counts shared pages once for each process. */

@@ -14,13 +14,18 @@ import org.jspecify.annotations.Nullable;
  * What the supervisor is started with.
  *
  * @param threads null leaves it to the environment
+ * @param extraWorkers whether searches may get more workers than the topology has
  */
 public record SupervisorOptions(
-    TrainyardHome home, Topology topology, RequestedPorts ports, @Nullable ThreadLimit threads) {
-  private static final int COUNT = 7;
+    TrainyardHome home,
+    Topology topology,
+    RequestedPorts ports,
+    @Nullable ThreadLimit threads,
+    boolean extraWorkers) {
+  private static final int COUNT = 8;
 
   public SupervisorOptions(TrainyardHome home, Topology topology, RequestedPorts ports) {
-    this(home, topology, ports, null);
+    this(home, topology, ports, null, false);
   }
 
   /**
@@ -30,11 +35,16 @@ public record SupervisorOptions(
   public static SupervisorOptions of(TrainyardHome home, Topology topology, RequestedPorts ports) {
     Topology joined = Topology.joined(topology.workers());
     boolean isJoined = new LocalClusterFolder(home.localClusterFolder(joined.name())).isJoined();
-    return new SupervisorOptions(home, isJoined ? joined : topology, ports);
+    return new SupervisorOptions(home, isJoined ? joined : topology, ports, null, true);
   }
 
   public SupervisorOptions withThreads(@Nullable ThreadLimit limit) {
-    return new SupervisorOptions(home, topology, ports, limit);
+    return new SupervisorOptions(home, topology, ports, limit, extraWorkers);
+  }
+
+  /** Extra workers are for users who have not chosen a number. */
+  public SupervisorOptions withExtraWorkers(boolean allowed) {
+    return new SupervisorOptions(home, topology, ports, threads, allowed);
   }
 
   /** Variables that replace those of the user. */
@@ -52,7 +62,8 @@ public record SupervisorOptions(
         Integer.toString(topology.cassandraNodes()),
         Integer.toString(topology.masters()),
         Integer.toString(topology.workers()),
-        ports.text());
+        ports.text(),
+        Boolean.toString(extraWorkers));
   }
 
   static SupervisorOptions parse(String[] args) {
@@ -62,7 +73,11 @@ public record SupervisorOptions(
     Topology topology =
         new Topology(args[1], number(args[2]), number(args[3]), number(args[4]), number(args[5]));
     return new SupervisorOptions(
-        TrainyardHome.open(Path.of(args[0])), topology, RequestedPorts.parse(args[6]));
+        TrainyardHome.open(Path.of(args[0])),
+        topology,
+        RequestedPorts.parse(args[6]),
+        null,
+        Boolean.parseBoolean(args[7]));
   }
 
   private static int number(String text) {

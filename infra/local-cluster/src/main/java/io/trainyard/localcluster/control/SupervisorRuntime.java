@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.localcluster.ExtraWorkers;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.process.ProcessIdentity;
@@ -99,6 +99,9 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
       cluster = started;
       started.supervisor().onChange(revision::increment);
       revision.increment();
+      if (options.extraWorkers()) {
+        ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
+      }
       var unused =
           started.supervisor().outcome().thenAccept(failed -> failed.ifPresent(this::fail));
     } catch (LocalClusterException e) {
@@ -141,9 +144,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
     return new LocalClusterStatus(
         phase(now),
         options.topology().name(),
-        running == null
-            ? options.topology().workers()
-            : running.endpoints().servicesOf(ServiceKind.WORKER).size(),
+        running == null ? options.topology().workers() : running.workers().countRegular(),
         running == null
             ? options.topology().replicationFactor()
             : running.endpoints().replicationFactor(),

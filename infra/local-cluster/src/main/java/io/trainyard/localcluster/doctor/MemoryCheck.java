@@ -1,14 +1,9 @@
 package io.trainyard.localcluster.doctor;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.localcluster.ByteSize;
+import io.trainyard.localcluster.ComputerMemory;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -28,22 +23,9 @@ record MemoryCheck(long total, long available) {
   /** With one worker. */
   private static final long SMALL_CLUSTER = 1_900_000_000L;
 
-  private static final Path MEMORY = Path.of("/proc/meminfo");
-
   static MemoryCheck ofThisComputer() throws IOException {
-    long total =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    return new MemoryCheck(total, Math.min(total, reportedAvailable().orElse(total)));
-  }
-
-  private static Optional<Long> reportedAvailable() throws IOException {
-    if (!Files.isReadable(MEMORY)) {
-      return Optional.empty();
-    }
-    return Files.readAllLines(MEMORY, US_ASCII).stream()
-        .filter(line -> line.startsWith("MemAvailable:"))
-        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
-        .findFirst();
+    ComputerMemory memory = ComputerMemory.now();
+    return new MemoryCheck(memory.total(), memory.available());
   }
 
   DoctorFinding examine(Optional<LocalClusterStatus> cluster) {

@@ -69,8 +69,12 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
   }
 
   /** Only the limit of the heap grows with the threads, so an idle worker takes no more memory. */
-  List<String> workerFlags(Path natives, ThreadLimit limit) {
+  public static long workerHeapBytes(ThreadLimit limit) {
     int heap = HEAP_MIB + HEAP_MIB_PER_THREAD * Math.max(0, limit.threads() - 2);
+    return (long) Math.min(heap, LARGEST_HEAP_MIB) << 20;
+  }
+
+  List<String> workerFlags(Path natives, ThreadLimit limit) {
     return flags(
         natives,
         // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
@@ -79,7 +83,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
         "-XX:PretenureSizeThreshold=4500k",
         "-XX:NewSize=43m",
         "-Xms256m",
-        "-Xmx" + Math.min(heap, LARGEST_HEAP_MIB) + "m",
+        "-Xmx" + (workerHeapBytes(limit) >> 20) + "m",
         "-Dorg.bytedeco.javacpp.maxbytes=1536m");
   }
 

@@ -1,0 +1,105 @@
+package io.trainyard.localcluster;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.WorkerList;
+import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.search.SearchList;
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.localcluster.launch.LocalClusterConfig;
+import io.trainyard.localcluster.launch.ThreadLimit;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the master for its searches, and starts and stops workers as {@link ExtraWorkerPlan} says.
+ * Its thread ends with the supervisor's process.
+ */
+public final class ExtraWorkers {
+  private static final Logger LOG = LoggerFactory.getLogger(ExtraWorkers.class);
+  private static final int INTERVAL_SECONDS = 5;
+  private static final int TIMEOUT_MILLIS = 4000;
+
+  private final LocalCluster cluster;
+  private final ExtraWorkerPlan plan;
+  private final String bearer;
+
+  private ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, String bearer) {
+    this.cluster = cluster;
+    this.plan = plan;
+    this.bearer = bearer;
+  }
+
+  /** Does nothing if the workers of the cluster are enough for its threads. */
+  public static void startFor(LocalCluster cluster, ThreadLimit limit) throws IOException {
+    LocalClusterConfig config = cluster.workers().config();
+    ExtraWorkerPlan plan = new ExtraWorkerPlan(limit, config.nodeIdPrefix(), Clock.systemUTC());
+    if (plan.mostWorkers() > config.topology().workers()) {
+      ExtraWorkers extra = new ExtraWorkers(cluster, plan, config.home().token().bearer());
+      var unused =
+          Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "extra-workers"))
+              .scheduleWithFixedDelay(extra::tick, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  private void tick() {
+    Snapshot now = cluster.supervisor().snapshot();
+    if (now.phase() != LocalClusterPhase.READY
+        || now.services().stream().noneMatch(ExtraWorkers::leadsToMaster)) {
+      return;
+    }
+    try {
+      adjust(cluster.workers());
+    } catch (IOException | RuntimeException e) {
+      // An uncaught exception would cancel all later ticks.
+      LOG.atWarn().addKeyValue("why", e.toString()).log("the extra workers stay as they are");
+    }
+  }
+
+  /** While it is down, another program could have its port, and must not get the token. */
+  private static boolean leadsToMaster(ServiceStatus service) {
+    return service.isUp()
+        && (service.kind() == ServiceKind.MASTER || service.kind() == ServiceKind.TUNNEL);
+  }
+
+  private void adjust(LocalWorkers workers) throws IOException {
+    List<SearchView> searches = get(Route.SEARCHES, SearchList.class).searches();
+    List<String> extra = workers.extra();
+    List<WorkerView> views =
+        extra.isEmpty() ? List.of() : get(Route.WORKERS, WorkerList.class).workers();
+    int all = workers.countRegular() + extra.size();
+    for (int left = plan.toStart(searches, all, extra.size(), ComputerMemory.now());
+        left > 0;
+        left--) {
+      workers.addExtra();
+    }
+    for (String name : plan.toStop(searches, views, extra)) {
+      workers.removeExtra(name);
+    }
+  }
+
+  private <T> T get(Route route, Class<T> type) throws IOException {
+    String master = cluster.endpoints().addresses(ServiceKind.MASTER).get(0);
+    HttpURLConnection connection =
+        (HttpURLConnection)
+            URI.create(master + route.path()).toURL().openConnection(Proxy.NO_PROXY);
+    connection.setConnectTimeout(TIMEOUT_MILLIS);
+    connection.setReadTimeout(TIMEOUT_MILLIS);
+    connection.setRequestProperty("Authorization", bearer);
+    try (InputStream body = connection.getInputStream()) {
+      return Json.read(body.readAllBytes(), type);
+    }
+  }
+}
