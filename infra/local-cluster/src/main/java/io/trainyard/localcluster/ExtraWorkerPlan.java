@@ -5,9 +5,9 @@ import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.localcluster.launch.NodeJvmTuning;
 import io.trainyard.localcluster.launch.ThreadLimit;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.Map;
  */
 final class ExtraWorkerPlan {
   /** Long enough for the next search of a script. */
-  static final Duration STOP_AFTER = Duration.ofMinutes(1);
+  private static final Duration STOP_AFTER = Duration.ofMinutes(1);
 
   private static final int THREADS_PER_WORKER = 2;
 
@@ -30,13 +30,13 @@ final class ExtraWorkerPlan {
 
   private final ThreadLimit limit;
   private final String nodeIdPrefix;
-  private final Clock clock;
+  private final InstantSource clock;
   private final Map<String, Instant> lastNeeded = new HashMap<>();
 
   /**
    * @param nodeIdPrefix the beginning of the workers' ids in the cluster, which their names lack
    */
-  ExtraWorkerPlan(ThreadLimit limit, String nodeIdPrefix, Clock clock) {
+  ExtraWorkerPlan(ThreadLimit limit, String nodeIdPrefix, InstantSource clock) {
     this.limit = limit;
     this.nodeIdPrefix = nodeIdPrefix;
     this.clock = clock;

@@ -16,7 +16,8 @@ import java.io.IOException;
  * @param peers the number of other nodes in the ring
  * @param folder the folder of this node's commit log
  */
-record CassandraReadinessCheck(String host, int port, int peers, String folder, ServiceLogin login)
+record CassandraReadinessCheck(
+    ServiceConnection connection, int peers, String folder, ServiceLogin login)
     implements ReadinessCheck {
   private static final byte REQUEST = 4;
   private static final byte STARTUP = 1;
@@ -34,13 +35,19 @@ record CassandraReadinessCheck(String host, int port, int peers, String folder, 
   private static final String PEERS = "SELECT peer FROM system.peers_v2";
 
   @Override
+  public void reset() {
+    connection.close();
+  }
+
+  @Override
   public boolean isReady() {
-    return SocketExchange.succeeds(
-        host,
-        port,
+    return connection.succeeds(
         (in, out) -> {
           ask(in, out, STARTUP, startup(), AUTHENTICATE);
           ask(in, out, AUTH_RESPONSE, credentials(), AUTH_SUCCESS);
+          return true;
+        },
+        (in, out) -> {
           DataInputStream own = ask(in, out, QUERY, query(FOLDER), RESULT);
           return rows(own) == 1
               && folder.equals(text(own))

@@ -16,7 +16,7 @@ import java.io.IOException;
  * @param clusterId Kafka's id of this cluster
  */
 record KafkaReadinessCheck(
-    String host, int port, int brokerId, String clusterId, ServiceLogin login)
+    ServiceConnection connection, int brokerId, String clusterId, ServiceLogin login)
     implements ReadinessCheck {
   private static final int METADATA = 3;
   private static final int METADATA_VERSION = 8;
@@ -28,15 +28,17 @@ record KafkaReadinessCheck(
   private static final int LONGEST_ANSWER = 1 << 20;
 
   @Override
+  public void reset() {
+    connection.close();
+  }
+
+  @Override
   public boolean isReady() {
-    return SocketExchange.succeeds(
-        host,
-        port,
+    return connection.succeeds(
+        (in, out) ->
+            isAccepted(in, out, SASL_HANDSHAKE, SASL_HANDSHAKE_VERSION, mechanism())
+                && isAccepted(in, out, SASL_AUTHENTICATE, 0, credentials()),
         (in, out) -> {
-          if (!isAccepted(in, out, SASL_HANDSHAKE, SASL_HANDSHAKE_VERSION, mechanism())
-              || !isAccepted(in, out, SASL_AUTHENTICATE, 0, credentials())) {
-            return false;
-          }
           send(out, METADATA, METADATA_VERSION, allBrokers());
           return isListed(answer(in));
         });

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.readiness;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.codec.Json;
 import java.io.IOException;
@@ -9,7 +10,8 @@ import java.net.URI;
 
 /**
  * A node is ready when {@code GET /health} returns 200, which it also does for DEGRADED. Later it
- * stays ready when it answers that a service which it needs is down: that is not its own problem.
+ * stays ready while it answers at all: a service that it needs is not its own problem, and {@code
+ * /health} would ask all of them each time.
  */
 final class NodeReadinessCheck implements ReadinessCheck {
   private static final int CONNECT_MILLIS = 2000;
@@ -35,15 +37,21 @@ final class NodeReadinessCheck implements ReadinessCheck {
 
   @Override
   public boolean isReady() {
+    boolean first = !wasReady;
     try {
+      Route route = first ? Route.HEALTH : Route.DOCS;
       HttpURLConnection connection =
-          (HttpURLConnection) URI.create(address + "/health").toURL().openConnection();
+          (HttpURLConnection) URI.create(address + route.path()).toURL().openConnection();
       connection.setConnectTimeout(CONNECT_MILLIS);
       connection.setReadTimeout(ANSWER_MILLIS);
       connection.setInstanceFollowRedirects(false);
       try {
-        boolean ready = answers(connection) && isOurs(connection);
-        wasReady |= ready;
+        boolean ready =
+            connection.getResponseCode() == HttpURLConnection.HTTP_OK
+                && (!first || isOurs(connection));
+        if (first && ready) {
+          wasReady = true;
+        }
         return ready;
       } finally {
         connection.disconnect();
@@ -59,15 +67,8 @@ final class NodeReadinessCheck implements ReadinessCheck {
     wasReady = false;
   }
 
-  private boolean answers(HttpURLConnection connection) throws IOException {
-    int status = connection.getResponseCode();
-    return status == HttpURLConnection.HTTP_OK
-        || (wasReady && status == HttpURLConnection.HTTP_UNAVAILABLE);
-  }
-
   private boolean isOurs(HttpURLConnection connection) throws IOException {
-    InputStream error = connection.getErrorStream();
-    try (InputStream body = error == null ? connection.getInputStream() : error) {
+    try (InputStream body = connection.getInputStream()) {
       return clusterId.equals(Json.read(body.readNBytes(MAX_BYTES), Health.class).cluster());
     }
   }

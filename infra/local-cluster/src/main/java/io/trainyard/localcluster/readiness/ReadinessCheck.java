@@ -16,7 +16,7 @@ import java.io.IOException;
 public interface ReadinessCheck {
   boolean isReady();
 
-  /** Forgets what it knows of a process that has ended. */
+  /** Forgets what it knows of a process that ends. */
   default void reset() {}
 
   /**
@@ -31,17 +31,21 @@ public interface ReadinessCheck {
     return switch (service.kind()) {
       case KAFKA ->
           new KafkaReadinessCheck(
-              service.host(), port, service.number(), folder.kafkaClusterId(), login);
+              new ServiceConnection(service.host(), port),
+              service.number(),
+              folder.kafkaClusterId(),
+              login);
       case CASSANDRA ->
           new CassandraReadinessCheck(
-              service.host(),
-              port,
+              new ServiceConnection(service.host(), port),
               endpoints.servicesOf(ServiceKind.CASSANDRA).size() - 1,
               folder.data(service).resolve("commitlog").toString(),
               login);
       case REDIS ->
           new RedisReadinessCheck(
-              service.host(), port, folder.scratch(service).toRealPath().toString(), login);
+              new ServiceConnection(service.host(), port),
+              folder.scratch(service).toRealPath().toString(),
+              login);
       case MASTER, WORKER ->
           new NodeReadinessCheck(endpoints.address(service), folder.kafkaClusterId());
       case GATEWAY ->

@@ -10,8 +10,13 @@ import java.util.Arrays;
  *
  * @param folder the working folder of this cluster's Redis
  */
-record RedisReadinessCheck(String host, int port, String folder, ServiceLogin login)
+record RedisReadinessCheck(ServiceConnection connection, String folder, ServiceLogin login)
     implements ReadinessCheck {
+
+  @Override
+  public void reset() {
+    connection.close();
+  }
 
   @Override
   public boolean isReady() {
@@ -20,10 +25,10 @@ record RedisReadinessCheck(String host, int port, String folder, ServiceLogin lo
         "AUTH %s %s\r\nCONFIG GET dir\r\n"
             .formatted(login.user(), login.password())
             .getBytes(UTF_8);
-    byte[] answer = ("+OK\r\n*2\r\n$3\r\ndir\r\n$" + path.length + "\r\n" + folder).getBytes(UTF_8);
-    return SocketExchange.succeeds(
-        host,
-        port,
+    byte[] answer =
+        ("+OK\r\n*2\r\n$3\r\ndir\r\n$" + path.length + "\r\n" + folder + "\r\n").getBytes(UTF_8);
+    return connection.succeeds(
+        (in, out) -> true,
         (in, out) -> {
           out.write(request);
           return Arrays.equals(in.readNBytes(answer.length), answer);

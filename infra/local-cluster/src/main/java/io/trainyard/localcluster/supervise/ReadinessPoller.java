@@ -45,7 +45,7 @@ final class ReadinessPoller {
     return Result.PENDING;
   }
 
-  /** Drops the check of a process that has exited. */
+  /** Drops the check of a process that ends. */
   void reset() {
     readinessCheck.reset();
     inFlight = null;

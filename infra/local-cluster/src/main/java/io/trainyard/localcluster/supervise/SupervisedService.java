@@ -91,6 +91,8 @@ final class SupervisedService {
       return;
     }
     if (state instanceof ServiceState.Running running) {
+      // The end that closes a connection first keeps its port for a minute.
+      poller.reset();
       running.child().terminate();
       state =
           new Stopping(running.child(), clock.instant().plus(launchSpec.shutdownTimeout()), false);

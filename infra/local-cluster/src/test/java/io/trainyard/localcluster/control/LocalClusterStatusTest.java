@@ -9,6 +9,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +38,31 @@ class LocalClusterStatusTest {
     assertThat(
             status.faultOf(broker, new Health.Dependency("kafka", Health.State.DOWN, null, "late")))
         .contains(shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UP, 1", "STARTING, 1", "STOPPING, 0"})
+  void workersBeyondTheRegularOnesAreExtraUntilTheyStop(ServiceStatus.State third, long extra) {
+    List<ServiceStatus> workers =
+        Stream.of(ServiceStatus.State.UP, ServiceStatus.State.UP, third)
+            .map(
+                state ->
+                    new ServiceStatus("worker", ServiceKind.WORKER, 7L, "", state, null, 0, null))
+            .toList();
+    LocalClusterStatus status =
+        new LocalClusterStatus(
+            LocalClusterPhase.READY,
+            "default",
+            2,
+            1,
+            1,
+            workers,
+            Map.of(),
+            null,
+            null,
+            List.of(),
+            null);
+
+    assertThat(status.countExtraWorkers()).isEqualTo(extra);
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class NodeReadinessCheckTest {
   private HttpServer node;
   private NodeReadinessCheck check;
+  private final AtomicInteger healthChecks = new AtomicInteger();
   private volatile int status = 503;
 
   @BeforeEach
@@ -27,8 +29,15 @@ class NodeReadinessCheckTest {
     node.createContext(
         "/health",
         exchange -> {
+          healthChecks.incrementAndGet();
           exchange.sendResponseHeaders(status, body.length);
           exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    node.createContext(
+        "/docs",
+        exchange -> {
+          exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
     node.start();
@@ -53,6 +62,7 @@ class NodeReadinessCheckTest {
     status = 503;
 
     assertThat(check.isReady()).isTrue();
+    assertThat(healthChecks).as("they ask every service").hasValue(1);
     check.reset();
     assertThat(check.isReady()).as("a new process").isFalse();
   }

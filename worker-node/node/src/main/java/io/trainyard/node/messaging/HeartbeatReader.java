@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class HeartbeatReader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeartbeatReader.class);
   private static final TopicPartition TOPIC = new TopicPartition(Topics.HEARTBEATS.topicName(), 0);
-  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private final KafkaConsumer<String, byte[]> consumer;
@@ -33,7 +33,7 @@ public final class HeartbeatReader implements AutoCloseable {
    * @param listener called on the reader's thread with each heartbeat and its broker timestamp
    */
   public HeartbeatReader(KafkaClients clients, BiConsumer<Heartbeat, Instant> listener) {
-    this.consumer = clients.reader("heartbeats");
+    this.consumer = clients.consumer("heartbeats", KafkaClients.LONG_FETCH_WAIT);
     this.listener = listener;
     this.thread = NamedThreads.daemon("heartbeat-read", this::run);
   }

@@ -95,11 +95,6 @@ public final class KafkaClients {
     return consumer(purpose, settings);
   }
 
-  /** A consumer without a group, for assign and seek. For one thread only. */
-  public KafkaConsumer<String, byte[]> reader(String purpose) {
-    return consumer(purpose, Map.of());
-  }
-
   /** A consumer with additional settings. For one thread only. */
   public KafkaConsumer<String, byte[]> consumer(String purpose, Map<String, Object> own) {
     Map<String, Object> settings = common(purpose);

@@ -115,18 +115,23 @@ public final class MissingReplicaRepair {
       underReplicated.accumulateAndGet(countUnderReplicated(known.value()), Math::max);
       return;
     }
-    markFromRows();
-    List<Mark> found = listMarks();
+    List<Mark> found = rowsChecked ? count(known.value()) : markFromRows();
     notBefore.keySet().retainAll(found);
+    if (found.isEmpty()) {
+      return;
+    }
     ofKind(found, Kind.BLOB).filter(this::isDue).forEach(mark -> repair(mark, found));
-    List<Mark> remaining = found.isEmpty() ? found : listMarks();
+    List<Mark> remaining = listMarks();
     ofKind(remaining, Kind.LOST).filter(this::isDue).forEach(this::checkLostBlob);
     ofKind(remaining, Kind.DATASET).filter(this::isDue).forEach(mark -> repair(mark, remaining));
     listMarks();
   }
 
   private List<Mark> listMarks() {
-    List<Mark> found = repairMarks.list().value();
+    return count(repairMarks.list().value());
+  }
+
+  private List<Mark> count(List<Mark> found) {
     underReplicated.set(countUnderReplicated(found));
     lost.set(found.size() - countUnderReplicated(found));
     return found;
@@ -140,11 +145,8 @@ public final class MissingReplicaRepair {
     return found.stream().filter(mark -> mark.kind() == kind);
   }
 
-  /** Adds marks for records that were written before the table of marks existed. */
-  private void markFromRows() {
-    if (rowsChecked) {
-      return;
-    }
+  /** Adds marks for records that were written before the table of marks existed; lists all. */
+  private List<Mark> markFromRows() {
     blobs.blobTable().allWithQuorum().stream()
         .map(TimestampedBlobRecord::blob)
         .filter(blob -> blob.underReplicated() || blob.isDamaged())
@@ -154,6 +156,7 @@ public final class MissingReplicaRepair {
         .filter(view -> view.copies() < session.replicas())
         .forEach(view -> repairMarks.add(Kind.DATASET, view.id()));
     rowsChecked = true;
+    return listMarks();
   }
 
   private boolean isDue(Mark mark) {

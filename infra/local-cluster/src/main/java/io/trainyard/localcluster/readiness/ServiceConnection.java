@@ -1,0 +1,79 @@
+package io.trainyard.localcluster.readiness;
+
+import io.trainyard.contract.port.PortOwners;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection over which a service is checked. It stays open while the checks succeed, because
+ * finding the owner of a port costs far more than a check. Thread-safe.
+ */
+final class ServiceConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceConnection.class);
+  private static final int LIMIT_MILLIS = 2000;
+
+  private final InetSocketAddress address;
+  private final AtomicReference<@Nullable Socket> kept = new AtomicReference<>();
+
+  /** Messages to the service, and whether its answers are right. Reads the answers to their end. */
+  @FunctionalInterface
+  interface Exchange {
+    boolean run(DataInputStream in, DataOutputStream out) throws IOException;
+  }
+
+  ServiceConnection(String host, int port) {
+    this.address = new InetSocketAddress(host, port);
+  }
+
+  /**
+   * False if nothing or another user's program listens, the answer is wrong, or it takes too long.
+   *
+   * @param login comes first on a new connection
+   */
+  boolean succeeds(Exchange login, Exchange check) {
+    Socket known = kept.getAndSet(null);
+    Socket socket = known == null ? new Socket() : known;
+    boolean right;
+    try {
+      right = (known != null || (connect(socket) && run(login, socket))) && run(check, socket);
+    } catch (IOException e) {
+      right = false;
+    }
+    close(right ? kept.getAndSet(socket) : socket);
+    return right;
+  }
+
+  /** The next check connects again. */
+  void close() {
+    close(kept.getAndSet(null));
+  }
+
+  private boolean connect(Socket socket) throws IOException {
+    socket.setSoTimeout(LIMIT_MILLIS);
+    socket.connect(address, LIMIT_MILLIS);
+    return PortOwners.ofThisComputer().isOwnPeer(socket);
+  }
+
+  private static boolean run(Exchange exchange, Socket socket) throws IOException {
+    return exchange.run(
+        new DataInputStream(socket.getInputStream()),
+        new DataOutputStream(socket.getOutputStream()));
+  }
+
+  private static void close(@Nullable Socket socket) {
+    try {
+      if (socket != null) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("the connection of a check did not close");
+    }
+  }
+}
