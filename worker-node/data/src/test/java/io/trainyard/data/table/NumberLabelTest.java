@@ -191,7 +191,8 @@ class NumberLabelTest {
     String table = table(200, i -> 10 * i).replace("yes", "north").replace(",no,", ",south,");
     PredictionRowPreparer rows =
         new PredictionRowPreparer(
-            (TablePreparation) tables.read(table, "label=price").preparation());
+            (TablePreparation)
+                Objects.requireNonNull(tables.read(table, "label=price").preparation()));
 
     assertThat(rows.start(Map.of("area", 40, "garden", "west")).sentences())
         .containsExactly(
