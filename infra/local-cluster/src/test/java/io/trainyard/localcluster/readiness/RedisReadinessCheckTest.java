@@ -18,7 +18,7 @@ class RedisReadinessCheckTest {
 
   @Test
   void checksShareAConnectionUntilOneFailsOrTheProcessEnds() throws IOException {
-    try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       redis.setSoTimeout(TIMEOUT_MILLIS);
       ReadinessCheck check =
           new RedisReadinessCheck(

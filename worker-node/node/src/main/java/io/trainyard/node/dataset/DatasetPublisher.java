@@ -177,6 +177,6 @@ final class DatasetPublisher {
 
   /** Null for no, as in REST. */
   static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
-    return testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes)) ? true : null;
+    return (testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes))) ? true : null;
   }
 }
