@@ -1,0 +1,51 @@
+package io.trainyard.contract.forecast;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import java.util.Objects;
+
+/**
+ * Which columns of a table make its series.
+ *
+ * @param timeFormat how the times are written
+ * @param idColumns those that tell the series apart; empty for a single series
+ * @param sums whether the rows are events such as sales: those of one step are added up, and a step
+ *     without any is 0. Otherwise they are averaged, and such a step is a gap
+ * @param inputs the numbers that the other columns give
+ */
+public record ForecastSource(
+    String timeColumn,
+    NumericColumnFormat timeFormat,
+    List<String> idColumns,
+    String label,
+    boolean sums,
+    List<Input> inputs) {
+
+  public ForecastSource {
+    Objects.requireNonNull(timeColumn);
+    Objects.requireNonNull(timeFormat);
+    Objects.requireNonNull(label);
+    idColumns = List.copyOf(idColumns);
+    inputs = List.copyOf(inputs);
+  }
+
+  /**
+   * One number for each step.
+   *
+   * @param word for a category: the number is 1 where a cell has this word; null for a number
+   * @param known whether it is known in advance, such as a price; otherwise only its past counts
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Input(String column, @Nullable String word, boolean known) {}
+
+  /** The columns that are known in advance, or the others. */
+  public List<String> inputColumns(boolean known) {
+    return inputs.stream()
+        .filter(input -> input.known() == known)
+        .map(Input::column)
+        .distinct()
+        .toList();
+  }
+}

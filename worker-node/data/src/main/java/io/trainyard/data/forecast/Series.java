@@ -1,0 +1,122 @@
+package io.trainyard.data.forecast;
+
+import java.util.ArrayList;
+import java.util.Base64;
+import java.nio.ByteBuffer;
+import java.util.stream.DoubleStream;
+import java.nio.FloatBuffer;
+import io.trainyard.contract.forecast.ForecastSource;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.trainyard.contract.forecast.SeriesHistory;
+import io.trainyard.contract.forecast.TimeStep;
+
+/**
+ * The values of one series at regular times, with NaN for a gap. Nobody changes the arrays.
+ *
+ * @param first the {@link TimeStep index} of the first value
+ * @param inputs one for each input of the source, from the same time on, and of any length
+ */
+@SuppressWarnings("ArrayRecordComponent") // Series are large, and are never compared.
+public record Series(List<String> id, long first, float[] values, List<float[]> inputs) {
+  /** No forecaster looks further back. */
+  public static final int CONTEXT = 4096;
+
+  public static Series of(SeriesHistory stored) {
+    return new Series(
+        stored.id(),
+        stored.first(),
+        unpack(stored.values()),
+        stored.inputs().stream().map(Series::unpack).toList());
+  }
+
+  public SeriesHistory stored() {
+    return new SeriesHistory(id, first, pack(values), inputs.stream().map(Series::pack).toList());
+  }
+
+  public int length() {
+    return values.length;
+  }
+
+  /** The index of the time after the last value. */
+  public long end() {
+    return first + values.length;
+  }
+
+  /** NaN outside the series. */
+  public float valueAt(long time) {
+    return at(values, time - first);
+  }
+
+  /** NaN where it is not known. */
+  public float inputAt(int input, long time) {
+    return at(inputs.get(input), time - first);
+  }
+
+  /**
+   * What was known at a time: the values and inputs before it, and for the horizon those inputs
+   * that are known in advance. Forecasters get only such copies, so they cannot see the future.
+   */
+  public Series before(long origin, ForecastSource source, int horizon) {
+    long from = Math.max(first, origin - CONTEXT);
+    List<float[]> cut = new ArrayList<>();
+    for (int i = 0; i < inputs.size(); i++) {
+      long to = origin + (source.inputs().get(i).known() ? horizon : 0);
+      cut.add(part(inputs.get(i), from - first, to - first));
+    }
+    return new Series(id, from, part(values, from - first, origin - first), cut);
+  }
+
+  /** The same series from an earlier or later time on. */
+  public Series from(long time) {
+    long skipped = time - first;
+    return new Series(
+        id,
+        time,
+        part(values, skipped, values.length),
+        inputs.stream().map(input -> part(input, skipped, input.length)).toList());
+  }
+
+  public DoubleStream known() {
+    return IntStream.range(0, values.length).mapToDouble(i -> values[i]).filter(Double::isFinite);
+  }
+
+  /**
+   * The values without gaps: each gets the value of one season earlier, or else the one before it.
+   * Needs at least one value.
+   */
+  public double[] filled(int season) {
+    double[] filled = new double[values.length];
+    double start = known().findFirst().orElseThrow();
+    for (int i = 0; i < filled.length; i++) {
+      double earlier = i == 0 ? start : filled[i >= season ? i - season : i - 1];
+      filled[i] = Float.isNaN(values[i]) ? earlier : values[i];
+    }
+    return filled;
+  }
+
+  private static float at(float[] numbers, long position) {
+    return position < 0 || position >= numbers.length ? Float.NaN : numbers[(int) position];
+  }
+
+  private static float[] part(float[] numbers, long from, long to) {
+    float[] part = new float[Math.toIntExact(Math.max(0, to - from))];
+    for (int i = 0; i < part.length; i++) {
+      part[i] = at(numbers, from + i);
+    }
+    return part;
+  }
+
+  private static String pack(float[] numbers) {
+    ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Float.BYTES);
+    bytes.asFloatBuffer().put(numbers);
+    return Base64.getEncoder().encodeToString(bytes.array());
+  }
+
+  private static float[] unpack(String packed) {
+    FloatBuffer floats = ByteBuffer.wrap(Base64.getDecoder().decode(packed)).asFloatBuffer();
+    float[] numbers = new float[floats.remaining()];
+    floats.get(numbers);
+    return numbers;
+  }
+}
