@@ -1,0 +1,65 @@
+package io.trainyard.engine.forecast.classical;
+
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.forecast.Series;
+import io.trainyard.engine.forecast.Forecaster;
+import io.trainyard.engine.forecast.classical.SmoothingModel.Fit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Fits the forms of exponential smoothing that a series allows. Their forecasts get Akaike weights,
+ * which is steadier than choosing one where several fit about equally well.
+ */
+public record ExponentialSmoothing(TimeStep step, int horizon) implements Forecaster {
+  @Override
+  public List<double[]> forecast(List<Series> pasts) {
+    return EachSeries.forecast(pasts, step, horizon, this::forecastOne);
+  }
+
+  private double[] forecastOne(double[] values, int season) {
+    List<Fit> fits = fits(values, season);
+    double best = fits.stream().mapToDouble(Fit::criterion).min().orElseThrow();
+    if (Double.isInfinite(best)) {
+      // There are too few values to compare forms; the first is the simplest.
+      return fits.get(0).next();
+    }
+    double[] sums = new double[horizon];
+    double weights = 0;
+    for (Fit fit : fits) {
+      double weight = StrictMath.exp((best - fit.criterion()) / 2);
+      if (weight > 0) {
+        weights += weight;
+        Arrays.setAll(sums, i -> sums[i] + weight * fit.next()[i]);
+      }
+    }
+    double total = weights;
+    return Arrays.stream(sums).map(sum -> sum / total).toArray();
+  }
+
+  private List<Fit> fits(double[] values, int length) {
+    boolean positive = Arrays.stream(values).allMatch(value -> value > 0);
+    List<Season> seasons = new ArrayList<>(List.of(Season.none()));
+    if (length > 1) {
+      seasons.add(Season.of(values, length, false));
+      Season factors = Season.of(values, length, true);
+      if (factors.factors()) {
+        seasons.add(factors);
+      }
+    }
+    List<Fit> fits = new ArrayList<>();
+    for (Season season : seasons) {
+      for (boolean trended : List.of(false, true)) {
+        // Factors with absolute errors are numerically unstable.
+        if (!season.factors()) {
+          fits.add(new SmoothingModel(values, season, trended, false).fit(horizon));
+        }
+        if (positive) {
+          fits.add(new SmoothingModel(values, season, trended, true).fit(horizon));
+        }
+      }
+    }
+    return fits;
+  }
+}

@@ -1,0 +1,2 @@
+/** Forecasters that are fitted to each series alone, in milliseconds. */
+package io.trainyard.engine.forecast.classical;
