@@ -21,7 +21,7 @@ Data = pd.DataFrame | str | os.PathLike[str]
 
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
-_PLAIN += ["join_files"]
+_PLAIN += ["join_files", "horizon"]
 OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 

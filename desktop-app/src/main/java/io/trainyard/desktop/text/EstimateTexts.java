@@ -1,6 +1,7 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.contract.internal.text.MemberSentence;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -10,7 +11,6 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
 import java.math.BigDecimal;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words how good a model is, and what holds it back. Thread-safe. */
@@ -27,12 +27,12 @@ public record EstimateTexts(Translations texts) {
 
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
-    return words("verdict.expect.", estimate);
+    return verdict().expectation(estimate);
   }
 
   /** "Always guessing gives 20 %." */
   public String baseline(Estimate estimate) {
-    return words("verdict.baseline.", estimate);
+    return verdict().baseline(estimate);
   }
 
   /** How good the network and the trees are alone; empty without trees. */
@@ -96,14 +96,11 @@ public record EstimateTexts(Translations texts) {
   }
 
   private String words(String key, Estimate estimate) {
-    RoundedEstimate rounded = estimate.rounded();
-    return texts
-        .sentences()
-        .get(
-            key + rounded.metric().word(),
-            Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
-                .map(figure -> RoundedEstimate.text(figure, texts.locale()))
-                .toArray());
+    return verdict().withFigures(key, estimate);
+  }
+
+  public VerdictSentences verdict() {
+    return new VerdictSentences(texts.sentences(), texts.locale());
   }
 
   /** A finding that this version does not know stays in English. */

@@ -2,11 +2,13 @@ package io.trainyard.data;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
@@ -100,6 +102,11 @@ public final class DataKinds {
     @Override
     public DataKind series(SeriesPreparation series) {
       return new SeriesData(series);
+    }
+
+    @Override
+    public DataKind forecast(ForecastPreparation forecast) {
+      return new ForecastData(forecast);
     }
   }
 }

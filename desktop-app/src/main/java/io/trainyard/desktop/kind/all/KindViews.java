@@ -1,5 +1,6 @@
 package io.trainyard.desktop.kind.all;
 
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
@@ -9,6 +10,8 @@ import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.forecast.ForecastItems;
+import io.trainyard.desktop.kind.forecast.ForecastKindView;
 import io.trainyard.desktop.kind.picture.PictureItems;
 import io.trainyard.desktop.kind.picture.PictureKindView;
 import io.trainyard.desktop.kind.recording.RecordingItems;
@@ -38,6 +41,11 @@ public final class KindViews {
         public ModelItems series(SeriesPreparation series) {
           return new RecordingItems();
         }
+
+        @Override
+        public ModelItems forecast(ForecastPreparation forecast) {
+          return new ForecastItems(forecast);
+        }
       };
 
   private KindViews() {}
@@ -52,6 +60,7 @@ public final class KindViews {
       case TABLE -> new TableKindView();
       case PICTURE -> new PictureKindView();
       case SERIES -> new RecordingKindView();
+      case FORECAST -> new ForecastKindView();
     };
   }
 

@@ -67,6 +67,12 @@ final class DatasetParsingOptions {
   private @Nullable String as;
 
   @Option(
+      names = "--horizon",
+      paramLabel = "STEPS",
+      descriptionKey = "dataset-parsing-options.horizon")
+  private @Nullable String horizon;
+
+  @Option(
       names = "--id-column",
       paramLabel = "COLUMN",
       descriptionKey = "dataset-parsing-options.id-column")
@@ -151,6 +157,7 @@ final class DatasetParsingOptions {
     put(fields, "split", split);
     put(fields, "seed", seed);
     put(fields, "as", as);
+    put(fields, "horizon", horizon);
     put(fields, "idColumn", idColumn);
     put(fields, "timeColumn", timeColumn);
     put(fields, "window", window);

@@ -104,7 +104,7 @@ public final class PredictCommand extends JsonLinesCommand {
       String column = textColumn(client.models().inputs(run));
       texts.forEach(text -> items.addText(column, text));
     }
-    int failedRows = 0;
+    int failedRows = files.isEmpty() && texts.isEmpty() ? tables.forecast(top, output) : 0;
     for (FileToClassify file : given) {
       if (file.kind() == Kind.TABLE) {
         items.flush();
@@ -137,13 +137,17 @@ public final class PredictCommand extends JsonLinesCommand {
   }
 
   private void checkOptions() {
-    if (files.isEmpty() && texts.isEmpty()) {
+    if (files.isEmpty() && texts.isEmpty() && !isForecast()) {
       throw new UsageException("Give a FILE|FOLDER with the items, or --text.");
     }
 
     if (top < 1) {
       throw new UsageException("--top must be at least 1.");
     }
+  }
+
+  private boolean isForecast() {
+    return preparation().filter(Preparation::containsHistory).isPresent();
   }
 
   private Optional<Preparation> preparation() {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a model about the rows of tables, and shows or saves its answers. */
@@ -35,7 +36,26 @@ record TableClassifier(
       save(table, output);
       return strict ? read(output).unanswered() : 0;
     }
-    return json ? printJson(table, top) : printTable(table);
+    return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
+  }
+
+  /** The same without a table: an empty one stands for the history that the model contains. */
+  int forecast(int top, @Nullable Path output) {
+    return withTemporaryFile(empty -> classify(empty, top, output));
+  }
+
+  private static int withTemporaryFile(ToIntFunction<Path> work) {
+    try {
+      Path file = Files.createTempFile("trainyard-predictions", ".csv");
+      try {
+        return work.applyAsInt(file);
+      } finally {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "A temporary file cannot be used: " + e.getMessage() + ".", e);
+    }
   }
 
   private void save(Path table, Path output) {
@@ -49,28 +69,18 @@ record TableClassifier(
     commandOutput.printResult(json, result, text);
   }
 
-  private int printTable(Path table) {
-    try {
-      Path answers = Files.createTempFile("trainyard-predictions", ".csv");
-      try {
-        PredictionList summary = download(table, answers);
-        commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
-        AnsweredRows rows = read(answers);
-        commandOutput
-            .fit(rows.toTable(models.inputs(run).anyPreparation()))
-            .lines(commandOutput.style())
-            .forEach(commandOutput::print);
-        rows.more().ifPresent(commandOutput::print);
-        rows.remarks().forEach(remark -> commandOutput.print(Words.safe(remark)));
-        summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
-        return strict ? rows.unanswered() : 0;
-      } finally {
-        Files.deleteIfExists(answers);
-      }
-    } catch (IOException e) {
-      throw new LocalClusterException(
-          "A temporary file cannot be used: " + e.getMessage() + ".", e);
-    }
+  private int printTable(Path table, Path answers) {
+    PredictionList summary = download(table, answers);
+    commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
+    AnsweredRows rows = read(answers);
+    commandOutput
+        .fit(rows.toTable(models.inputs(run).anyPreparation()))
+        .lines(commandOutput.style())
+        .forEach(commandOutput::print);
+    rows.more().ifPresent(commandOutput::print);
+    rows.remarks().forEach(remark -> commandOutput.print(Words.safe(remark)));
+    summary.notes().forEach(note -> commandOutput.print(Words.safe(note)));
+    return strict ? rows.unanswered() : 0;
   }
 
   private static AnsweredRows read(Path answers) {

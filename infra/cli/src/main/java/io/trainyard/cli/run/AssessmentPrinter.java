@@ -9,6 +9,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -76,7 +77,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       return List.of();
     }
     List<String> warnings = new ArrayList<>();
-    if (!estimate.beatsBaseline()) {
+    if (!estimate.beatsBaseline() && estimate.span() == null) {
       warnings.add(Sentences.PLAIN.get("verdict.nearChance"));
     }
     List<String> never =
@@ -113,7 +114,9 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   private void details(Estimate estimate) {
     String basis = "On " + QuantityFormat.count(estimate.items(), "held-out item");
     List<ClassFigures> classes = assessment.classes();
-    if (classes.isEmpty()) {
+    if (estimate.span() != null) {
+      sentence(VerdictSentences.PLAIN.measured(estimate));
+    } else if (classes.isEmpty()) {
       estimate
           .errorFigures(output.unicode() ? "R²" : "R2")
           .ifPresent(text -> sentence(basis + ": " + text + "."));

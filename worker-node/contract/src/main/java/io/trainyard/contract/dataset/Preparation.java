@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = TablePreparation.class, name = "table"),
   @JsonSubTypes.Type(value = PicturePreparation.class, name = "picture"),
   @JsonSubTypes.Type(value = SeriesPreparation.class, name = "series"),
+  @JsonSubTypes.Type(value = ForecastPreparation.class, name = "forecast"),
 })
 public sealed interface Preparation
-    permits TablePreparation, PicturePreparation, SeriesPreparation {
+    permits TablePreparation, PicturePreparation, SeriesPreparation, ForecastPreparation {
 
   /**
    * One method for each kind of data. Each layer implements it once, where it lists its kinds, so
@@ -31,6 +32,8 @@ public sealed interface Preparation
     R picture(PicturePreparation picture);
 
     R series(SeriesPreparation series);
+
+    R forecast(ForecastPreparation forecast);
   }
 
   /** Calls the method of {@code cases} for this kind of data. */
@@ -39,8 +42,13 @@ public sealed interface Preparation
   /** Null if the label is a class. */
   @Nullable NumberLabel numberLabel();
 
-  /** Whether it has {@link DerivedInput}s or {@link CellPart}s, which version 0.2.0 would drop. */
+  /** Whether it has inputs that version 0.2.0 would drop, such as {@link DerivedInput}s. */
   default boolean derivesInputs() {
+    return false;
+  }
+
+  /** Whether a model has the latest values of its data, and so answers without being given any. */
+  default boolean containsHistory() {
     return false;
   }
 

@@ -6,13 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of an upload that concern recordings. The master derives those that are null.
+ * The options of an upload that concern recordings and forecasts. The master derives those that are
+ * null.
  *
  * @param idColumn the column that names the recording of a row, by name or by number from 1
  * @param timeColumn the column that orders the rows of a recording
  * @param window the rows of a window of a log
  * @param stride the rows from the start of one window to the start of the next
  * @param joinFiles whether the tables of a folder are the sensors of one recording
+ * @param horizon how many steps to forecast; with it, a table holds series whose next values are
+ *     wanted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SeriesOptions(
@@ -21,11 +24,23 @@ public record SeriesOptions(
     @Nullable String timeColumn,
     @Nullable Integer window,
     @Nullable Integer stride,
-    @Nullable Boolean joinFiles) {
+    @Nullable Boolean joinFiles,
+    @Nullable Integer horizon) {
   public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
 
   /** Fewer steps show no course. */
   public static final int MIN_LENGTH = 5;
+
+  /** Asks for no forecast. */
+  public SeriesOptions(
+      @Nullable ReadAs as,
+      @Nullable String idColumn,
+      @Nullable String timeColumn,
+      @Nullable Integer window,
+      @Nullable Integer stride,
+      @Nullable Boolean joinFiles) {
+    this(as, idColumn, timeColumn, window, stride, joinFiles, null);
+  }
 
   /** Leaves it to the master whether tables are joined. */
   public SeriesOptions(
@@ -47,7 +62,7 @@ public record SeriesOptions(
    * Whether the user asks for recordings, with {@code as} or with an option that only they have.
    */
   public boolean wantsSeries() {
-    return as == null ? !equals(NONE) : as == ReadAs.SERIES;
+    return horizon == null && (as == null ? !equals(NONE) : as == ReadAs.SERIES);
   }
 
   static SeriesOptions of(Map<String, String> fields) {
@@ -55,9 +70,10 @@ public record SeriesOptions(
         UploadOptions.choice("as", fields, ReadAs.values()),
         fields.get("idColumn"),
         fields.get("timeColumn"),
-        rows("window", fields, MIN_LENGTH),
-        rows("stride", fields, 1),
-        UploadOptions.truth("joinFiles", fields.get("joinFiles")));
+        count("window", fields, "rows", MIN_LENGTH, SeriesPreparation.MAX_STEPS),
+        count("stride", fields, "rows", 1, SeriesPreparation.MAX_STEPS),
+        UploadOptions.truth("joinFiles", fields.get("joinFiles")),
+        count("horizon", fields, "steps", 1, ForecastPreparation.MAX_HORIZON));
   }
 
   void addTo(Map<String, String> fields) {
@@ -67,18 +83,20 @@ public record SeriesOptions(
     UploadOptions.put(fields, "window", window);
     UploadOptions.put(fields, "stride", stride);
     UploadOptions.put(fields, "joinFiles", joinFiles);
+    UploadOptions.put(fields, "horizon", horizon);
   }
 
-  private static @Nullable Integer rows(String field, Map<String, String> fields, int least) {
+  private static @Nullable Integer count(
+      String field, Map<String, String> fields, String what, int least, int most) {
     String text = fields.get(field);
     if (text == null) {
       return null;
     }
-    int rows = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
-    if (rows < least || rows > SeriesPreparation.MAX_STEPS) {
+    int count = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
+    if (count < least || count > most) {
       throw UploadOptions.refused(
-          field, text, "a number of rows from " + least + " to " + SeriesPreparation.MAX_STEPS);
+          field, text, "a number of " + what + " from " + least + " to " + most);
     }
-    return rows;
+    return count;
   }
 }

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param group for a table: the column, by name or by number from 1, whose equal cells keep rows in
  *     one split; {@value #NO_GROUP} if no column does
  * @param split without it, equal items and groups are drawn at random as a whole
- * @param series for recordings
+ * @param series for recordings and forecasts
  */
 public record UploadOptions(
     @Nullable String label,
@@ -97,7 +97,8 @@ public record UploadOptions(
           "timeColumn",
           "window",
           "stride",
-          "joinFiles");
+          "joinFiles",
+          "horizon");
 
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})[xX]([1-9]\\d{0,3})");
   private static final String NAME_LIST = "a JSON list such as [\"review\"]";

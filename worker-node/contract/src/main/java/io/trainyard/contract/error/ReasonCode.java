@@ -260,6 +260,28 @@ public enum ReasonCode {
   LABEL_UNREAD,
   /** The table has times and one number (file, column of the number). */
   FORECAST,
+  /** (model type). */
+  CHOSE_FOR_FORECAST,
+  FORECAST_NEEDS_TIMES,
+  FORECAST_NEEDS_NUMBER,
+  /** (the columns that fit). */
+  FORECAST_WHICH_LABEL,
+  FORECAST_OPTIONS,
+  /** (values, fewest). */
+  FORECAST_TOO_SHORT,
+  /** (horizon, values). */
+  FORECAST_TOO_FAR,
+  /** (most rows, most series). */
+  FORECAST_TOO_LARGE,
+  /** (series, most steps). */
+  FORECAST_TOO_MANY_SERIES,
+  FORECAST_NEEDS_TABLE,
+  /** (file, column). */
+  FORECAST_COLUMN_MISSING,
+  /** (label). */
+  FORECAST_NO_VALUES,
+  FORECAST_WITHOUT_FOLDS,
+  FORECAST_WITHOUT_ONNX,
   /** A quote in a table is never closed (file, line as text). */
   OPEN_QUOTE,
   /** The table has only one column (file). */

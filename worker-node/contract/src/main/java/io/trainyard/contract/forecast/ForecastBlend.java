@@ -3,8 +3,8 @@ package io.trainyard.contract.forecast;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the backtests of a model have shown.

@@ -1,12 +1,12 @@
 package io.trainyard.contract.forecast;
 
+import io.trainyard.contract.model.PredictedNumber;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.trainyard.contract.model.PredictedNumber;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One series to draw: its latest values, its forecast, and backtests beside what happened.

@@ -1,10 +1,10 @@
 package io.trainyard.contract.forecast;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which columns of a table make its series.

@@ -1,15 +1,15 @@
 package io.trainyard.contract.forecast;
 
-import java.time.format.DateTimeFormatter;
-import java.util.stream.IntStream;
-import java.util.List;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
+import java.util.stream.IntStream;
 
 /**
  * The regular times of a series, each of which has an index. Times are in UTC.
@@ -93,8 +93,7 @@ public record TimeStep(Unit unit, int count, long anchor, int day) {
   /** The lengths in steps of the seasons that the calendar has, the shortest first. */
   public List<Integer> seasons() {
     return switch (unit) {
-      case SECOND ->
-          count < 60 ? seasons(60, 3600) : seasons(DAY_SECONDS, 7 * DAY_SECONDS);
+      case SECOND -> count < 60 ? seasons(60, 3600) : seasons(DAY_SECONDS, 7 * DAY_SECONDS);
       case DAY -> count == 7 ? List.of(52) : count == 1 ? List.of(7, 364) : List.of();
       case WORKING_DAY -> seasons(5, 260);
       case MONTH -> seasons(12);

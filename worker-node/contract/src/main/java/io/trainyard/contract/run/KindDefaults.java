@@ -23,6 +23,7 @@ record KindDefaults(
       case TABLE -> new KindDefaults(DefaultsForDatasetSize::ofRows, KindDefaults::none);
       case PICTURE ->
           new KindDefaults(DefaultsForDatasetSize::ofItems, SuggestedHyperparameters::ofPictures);
+      case FORECAST -> new KindDefaults(ForecastDefaults::of, KindDefaults::none);
       case SERIES -> new KindDefaults(RecordingDefaults::of, KindDefaults::none);
     };
   }

@@ -1,6 +1,7 @@
 package io.trainyard.contract.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict the estimate in English, after the findings that lead it; only in REST answers
  * @param confusion of the items of the estimate
  * @param members the network and each kind of trees alone; empty for a model without trees
+ * @param forecasts some series of a forecast to draw, the largest first
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Assessment(
@@ -38,7 +40,8 @@ public record Assessment(
     List<String> columns,
     @Nullable String verdict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ConfusionCell> confusion,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberScore> members) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MemberScore> members,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForecastChart> forecasts) {
 
   /** How many items of each list an answer has unless the request says otherwise, and at most. */
   public static final int DEFAULT_ITEMS = 12;
@@ -55,6 +58,7 @@ public record Assessment(
     columns = List.copyOf(columns);
     confusion = confusion == null ? List.of() : List.copyOf(confusion);
     members = members == null ? List.of() : List.copyOf(members);
+    forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
   }
 
   /** An assessment without a verdict and a confusion matrix. */
@@ -80,7 +84,30 @@ public record Assessment(
         columns,
         null,
         List.of(),
+        List.of(),
         List.of());
+  }
+
+  /** The assessment of a forecast, which has no single items. */
+  public static Assessment ofForecast(
+      @Nullable Estimate estimate,
+      List<Finding> findings,
+      List<MemberScore> members,
+      List<ForecastChart> charts) {
+    return new Assessment(
+        estimate,
+        findings,
+        List.of(),
+        null,
+        List.of(),
+        List.of(),
+        ItemPage.EMPTY,
+        ItemPage.EMPTY,
+        List.of(),
+        null,
+        List.of(),
+        members,
+        charts);
   }
 
   /**
@@ -158,6 +185,7 @@ public record Assessment(
         names,
         words,
         confusion,
-        members);
+        members,
+        forecasts);
   }
 }

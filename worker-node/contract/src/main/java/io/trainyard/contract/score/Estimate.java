@@ -2,6 +2,8 @@ package io.trainyard.contract.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param rmse root of the mean squared error; null for classes
  * @param r2 share of the variance that the model explains; null for classes, and if all true values
  *     are equal
+ * @param span only for a forecast, whose items are the values of its backtests, and whose baseline
+ *     repeats the last season
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -29,7 +33,8 @@ public record Estimate(
     double baseline,
     long items,
     @Nullable Double rmse,
-    @Nullable Double r2) {
+    @Nullable Double r2,
+    @Nullable ForecastSpan span) {
 
   public Estimate {
     if (metric == null
@@ -38,6 +43,23 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that is not of a forecast. */
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2) {
+    this(metric, value, low, high, baseline, items, rmse, r2, null);
+  }
+
+  public Estimate withSpan(ForecastSpan forecast) {
+    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, forecast);
   }
 
   /**
@@ -143,6 +165,6 @@ public record Estimate(
 
   /** The verdict in English: "Expect about 91 % right (86 to 95). Always guessing gives 20 %." */
   public String sentence() {
-    return rounded().sentence();
+    return VerdictSentences.PLAIN.expectation(this) + " " + VerdictSentences.PLAIN.baseline(this);
   }
 }

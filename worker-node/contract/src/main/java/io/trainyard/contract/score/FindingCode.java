@@ -42,7 +42,11 @@ public enum FindingCode {
    */
   LABEL_GIVEN_AWAY,
   /** The worker could not load the library that grows trees. */
-  WITHOUT_TREES;
+  WITHOUT_TREES,
+  /** In its backtests, a forecast was off by at least as much as its baseline. */
+  FORECAST_NO_BETTER,
+  /** It was off by less, but its interval includes the baseline. */
+  FORECAST_BARELY_BETTER;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -1,11 +1,9 @@
 package io.trainyard.contract.score;
 
-import io.trainyard.contract.internal.text.Sentences;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * An estimate with no more digits than its interval supports; an accuracy is in percent. The ends
@@ -59,13 +57,5 @@ public record RoundedEstimate(
   /** One of the figures as people of a country write it. */
   public static String text(BigDecimal figure, Locale locale) {
     return String.format(locale, "%,." + Math.max(0, figure.scale()) + "f", figure);
-  }
-
-  String sentence() {
-    Object[] figures =
-        Stream.of(value, low, high, baseline).map(one -> text(one, Locale.US)).toArray();
-    return Sentences.PLAIN.get("verdict.expect." + metric.word(), figures)
-        + " "
-        + Sentences.PLAIN.get("verdict.baseline." + metric.word(), figures);
   }
 }

@@ -1,15 +1,16 @@
 package io.trainyard.data.forecast;
 
-import java.util.ArrayList;
-import java.util.Base64;
-import java.nio.ByteBuffer;
-import java.util.stream.DoubleStream;
-import java.nio.FloatBuffer;
 import io.trainyard.contract.forecast.ForecastSource;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.TimeStep;
+import java.nio.ByteBuffer;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The values of one series at regular times, with NaN for a gap. Nobody changes the arrays.
@@ -58,7 +59,12 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
    * that are known in advance. Forecasters get only such copies, so they cannot see the future.
    */
   public Series before(long origin, ForecastSource source, int horizon) {
-    long from = Math.max(first, origin - CONTEXT);
+    return before(origin, source, horizon, CONTEXT);
+  }
+
+  /** The same with at most so many values. */
+  Series before(long origin, ForecastSource source, int horizon, int context) {
+    long from = Math.max(first, origin - context);
     List<float[]> cut = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {
       long to = origin + (source.inputs().get(i).known() ? horizon : 0);
@@ -67,14 +73,30 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, from, part(values, from - first, origin - first), cut);
   }
 
-  /** The same series from an earlier or later time on. */
-  public Series from(long time) {
-    long skipped = time - first;
-    return new Series(
-        id,
-        time,
-        part(values, skipped, values.length),
-        inputs.stream().map(input -> part(input, skipped, input.length)).toList());
+  /**
+   * Puts the older values of the same series in front, unless they end long before these begin. A
+   * series without values only plans the inputs, so it ends where the older one does.
+   */
+  Series after(Series older) {
+    if (first < older.first || first - older.end() > older.length() / 2) {
+      return this;
+    }
+    long end = values.length == 0 ? Math.min(first, older.end()) : end();
+    List<float[]> joined =
+        IntStream.range(0, inputs.size())
+            .mapToObj(i -> joined(older.inputs.get(i), inputs.get(i), first - older.first))
+            .toList();
+    float[] all = joined(older.values, values, first - older.first);
+    return new Series(id, older.first, Arrays.copyOf(all, (int) (end - older.first)), joined);
+  }
+
+  /** The newer numbers from their position on, and the older ones wherever those have none. */
+  private static float[] joined(float[] older, float[] newer, long position) {
+    float[] all = part(older, 0, Math.max(older.length, position + newer.length));
+    for (int i = 0; i < newer.length; i++) {
+      all[(int) position + i] = Float.isNaN(newer[i]) ? all[(int) position + i] : newer[i];
+    }
+    return all;
   }
 
   public DoubleStream known() {

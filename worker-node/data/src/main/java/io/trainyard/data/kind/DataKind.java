@@ -25,6 +25,11 @@ public interface DataKind {
   /** The names for the values of samples. */
   List<String> columns();
 
+  /** What shows the dataset if its items do not; otherwise empty. */
+  default List<ItemSample> ownSamples() {
+    return List.of();
+  }
+
   /** The positions of the items that show a dataset. Stored chunks are interleaved already. */
   default List<Integer> chooseSamples(Chunk chunk, int classes) {
     return IntStream.range(0, Math.min(MAX_SAMPLES, chunk.items())).boxed().toList();

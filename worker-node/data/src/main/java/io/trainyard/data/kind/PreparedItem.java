@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
 public record PreparedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
   /** Throws INVALID_ITEM if the item has notes. */
   public PreparedItem strictly() {
+    refuseNotes(notes);
+    return this;
+  }
+
+  /** Throws INVALID_ITEM unless there are none. */
+  public static void refuseNotes(List<String> notes) {
     if (!notes.isEmpty()) {
       throw new TrainyardException(
           ErrorCode.INVALID_ITEM, "Refused in strict mode: " + String.join(" ", notes));
     }
-    return this;
   }
 }

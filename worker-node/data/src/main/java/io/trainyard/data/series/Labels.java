@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.column.ColumnProfile;

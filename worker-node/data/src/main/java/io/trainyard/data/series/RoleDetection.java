@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.EpochDetection;

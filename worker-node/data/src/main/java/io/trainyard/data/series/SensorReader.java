@@ -12,6 +12,7 @@ import io.trainyard.data.series.folder.SensorArchive.Sensor;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.file.TableText;
 import java.io.IOException;
 import java.util.ArrayList;

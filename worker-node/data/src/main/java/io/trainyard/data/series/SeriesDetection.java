@@ -1,9 +1,7 @@
 package io.trainyard.data.series;
 
-import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetCheck;
-import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +12,6 @@ import java.util.stream.IntStream;
 /** Judges by its columns and first rows whether a table has recordings. */
 record SeriesDetection(TableHead head, ColumnRoles roles) {
   private static final int MIN_STEPS = 16;
-  private static final int FEW_NUMBERS = 5;
   private static final double ORDERED = 0.9;
 
   /** For independent numbers, the squared difference of neighbours is twice their variance. */
@@ -22,36 +19,6 @@ record SeriesDetection(TableHead head, ColumnRoles roles) {
 
   private static final Pattern PUBLISHED = Pattern.compile(".+_(TRAIN|TEST)(\\.\\w+)*");
   private static final Pattern STEP_STEM = Pattern.compile("(?i)t|time|step|sample");
-
-  /** Throws INVALID_DATASET for a table of times and one number. */
-  static void refuseForecast(TableHead head) {
-    List<TableColumn> columns =
-        head.columns().stream()
-            .filter(column -> head.distinct(column) > 1 || column.profile().varies())
-            .filter(
-                column ->
-                    !head.header()
-                        || !head.table().layout().unnamed().get(column.index())
-                        || column.use() == ColumnUse.DATE)
-            .toList();
-    for (int i = 0; columns.size() == 2 && i < 2; i++) {
-      TableColumn time = columns.get(i);
-      TableColumn number = columns.get(1 - i);
-      boolean named =
-          RoleNames.isTime(time.name())
-              || time.name().matches("(?i)year|month|ds|jahr|monat")
-              || (head.counts(time)
-                  && head.cells(time).allMatch(cell -> cell.matches("(1[5-9]|20)\\d\\d")));
-      if ((time.use() == ColumnUse.DATE
-              || (named && time.use() == ColumnUse.NUMBER && head.isOrdered(time, 1)))
-          && number.use() == ColumnUse.NUMBER
-          && !RoleNames.isLabel(number.name())
-          && head.distinct(number) > FEW_NUMBERS) {
-        throw DatasetErrors.invalidFile(
-            ReasonCode.FORECAST, head.table().text().name(), number.name());
-      }
-    }
-  }
 
   /** Whether it is worth reading all rows to see if they are the steps of recordings. */
   boolean mayHaveSteps() {

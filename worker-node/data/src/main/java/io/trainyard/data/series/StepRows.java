@@ -6,6 +6,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.TableColumn;

@@ -3,14 +3,18 @@ package io.trainyard.data.series;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.forecast.ForecastDetection;
+import io.trainyard.data.forecast.ForecastReader;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableDatasetReader;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.file.ParquetParts;
 import io.trainyard.data.table.file.TableText;
 import java.io.IOException;
@@ -19,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a table, also one in Parquet parts: as recordings if its form is clear, and otherwise as
- * independent rows.
+ * Reads a table, also one in Parquet parts: as series to forecast or as recordings if its form is
+ * clear, and otherwise as independent rows.
  */
 public final class TableOrSeriesReader implements DataReader {
   @Override
@@ -42,8 +46,10 @@ public final class TableOrSeriesReader implements DataReader {
   private static ParsedDataset read(Upload upload, ProfiledTable table) throws IOException {
     UploadOptions options = upload.options();
     TableHead head = TableHead.of(table, options);
-    if (options.split() != SplitKind.TIME || options.series().as() == null) {
-      SeriesDetection.refuseForecast(head);
+    boolean rowsWanted = options.split() == SplitKind.TIME && options.series().as() != null;
+    if (options.series().horizon() != null
+        || (!rowsWanted && ForecastDetection.isPlainSeries(head))) {
+      return ForecastReader.read(head, upload);
     }
     if (!isOpen(options)) {
       return readRows(upload, table);
@@ -62,7 +68,16 @@ public final class TableOrSeriesReader implements DataReader {
     return detection.looksWide()
         ? readRows(upload, table)
             .with(DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
-        : readRows(upload, table);
+        : withForecastHint(readRows(upload, table), head, options);
+  }
+
+  private static ParsedDataset withForecastHint(
+      ParsedDataset rows, TableHead head, UploadOptions options) {
+    return NumberLabel.of(rows.preparation()) == null
+        ? rows
+        : ForecastDetection.hint(head, options, rows.balance().names().get(0))
+            .map(rows::with)
+            .orElse(rows);
   }
 
   /** Whether no option says that the rows are independent. */

@@ -2,7 +2,9 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.forecast.ForecastDetection;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableHead;
 import java.io.IOException;
 
 /** The recordings of a table, which has a row for each recording or for each step. */
@@ -14,7 +16,7 @@ final class TableTracks implements TrackFile {
   TableTracks(ProfiledTable table, Reading reading) throws IOException {
     TableHead head = TableHead.of(table, reading.options());
     if (reading.needsLabels() && !reading.oneOfMany()) {
-      SeriesDetection.refuseForecast(head);
+      ForecastDetection.refuseAsRecordings(head);
     }
     this.table = table;
     this.reading = reading;

@@ -2,6 +2,7 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.SeriesSource.Form;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;

@@ -76,7 +76,8 @@ public final class Assessor {
         List.of(),
         /* verdict= */ null,
         judge.confusion(evidence.answers()),
-        MemberScores.of(training, evidence));
+        MemberScores.of(training, evidence),
+        /* forecasts= */ List.of());
   }
 
   /** The networks' answers for some of their training items. */

@@ -1,7 +1,7 @@
 package io.trainyard.engine.forecast;
 
-import java.util.List;
 import io.trainyard.data.forecast.Series;
+import java.util.List;
 
 /** One member of a forecast. */
 public interface Forecaster {

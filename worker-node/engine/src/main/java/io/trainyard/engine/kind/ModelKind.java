@@ -29,7 +29,9 @@ public interface ModelKind {
     /** All whose model Trainyard chooses. */
     WHEN_CHOSEN,
     /** Also those whose model type the user names. */
-    ALWAYS
+    ALWAYS,
+    /** None, even if asked: a fold would learn from the future of the others. */
+    NEVER
   }
 
   /** The inputs of a network that come from one column; {@code to} is exclusive. */
@@ -56,6 +58,11 @@ public interface ModelKind {
 
   /** How a model with such items and this embedding is used without Trainyard. */
   KindExport export(ItemShape item, Optional<Embedding> embedding);
+
+  /** Present if answers rest on whole tables, and not on single items. */
+  default Optional<WholeTables> wholeTables() {
+    return Optional.empty();
+  }
 
   /** Why a model type cannot learn this kind of data, whatever the shape; empty if it can. */
   default Optional<ShapeObstacle> obstacle(ModelType model) {

@@ -1,10 +1,12 @@
 package io.trainyard.engine.kind;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.engine.forecast.ForecastKind;
 import io.trainyard.engine.picture.PictureKind;
 import io.trainyard.engine.recording.RecordingKind;
 import io.trainyard.engine.table.TableKind;
@@ -40,5 +42,10 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
   @Override
   public ModelKind series(SeriesPreparation series) {
     return new RecordingKind(series);
+  }
+
+  @Override
+  public ModelKind forecast(ForecastPreparation forecast) {
+    return new ForecastKind(forecast);
   }
 }

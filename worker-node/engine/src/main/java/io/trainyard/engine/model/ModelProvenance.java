@@ -97,6 +97,24 @@ public record ModelProvenance(
     return NetworkLayout.of(model, input, classes, preparation, hyperparameters);
   }
 
+  public ModelProvenance withPreparation(Preparation completed) {
+    return new ModelProvenance(
+        model,
+        datasetId,
+        synthetic,
+        itemShape,
+        classes,
+        labels,
+        hyperparameters,
+        epochs,
+        iterations,
+        versions,
+        completed,
+        margin,
+        networks,
+        temperature);
+  }
+
   public ModelProvenance withMargin(@Nullable Double measured) {
     return with(hyperparameters, epochs, iterations, measured, networks, temperature);
   }

@@ -40,6 +40,7 @@ record FoldChoice(TrainingData data) {
         data.kind().folds() != ModelKind.Folds.WITH_ENCODER || Encoder.of(effective).isPresent();
     long items = data.view().trainingItems() + data.view().validationItems();
     if (!fast
+        || data.kind().folds() == ModelKind.Folds.NEVER
         || items > MOST_ITEMS
         || given.values().containsKey(HyperparameterCatalog.FOLDS.key())) {
       return chosen;
@@ -84,6 +85,12 @@ record FoldChoice(TrainingData data) {
     int folds = spec.hyperparameters().folds();
     if (folds == 1) {
       return;
+    }
+    if (data.kind().folds() == ModelKind.Folds.NEVER) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.FOLDS.key(),
+          CodedReason.of(ReasonCode.FORECAST_WITHOUT_FOLDS));
     }
     long groups = data.manifest().maxFolds();
     if (folds > groups) {

@@ -40,8 +40,12 @@ public final class ItemSampler {
   }
 
   static List<ItemSample> pick(Chunk chunk, DatasetManifest manifest) throws IOException {
-    List<ItemSample> samples = new ArrayList<>();
-    for (int i : DataKinds.of(manifest).chooseSamples(chunk, manifest.classes())) {
+    DataKind kind = DataKinds.of(manifest);
+    List<ItemSample> samples = new ArrayList<>(kind.ownSamples());
+    if (!samples.isEmpty()) {
+      return samples;
+    }
+    for (int i : kind.chooseSamples(chunk, manifest.classes())) {
       samples.add(sample(chunk, i, manifest));
     }
     return samples;

@@ -253,7 +253,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelProvenance submitted,
       TrainingJob job,
       TrainingOutcome.Finished finished,
-      double loadSeconds) {
+      double loadSeconds)
+      throws IOException {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     RunResult result =
         new ModelSaver(resources.blobs()::putVerified, curve)

@@ -2,17 +2,22 @@ package io.trainyard.node.worker;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +25,27 @@ import org.slf4j.LoggerFactory;
 record ModelAssessor(ValidationCurve curve) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
+
+  /** A model that is ready to be stored. Only numbers have errors. */
+  record Assessed(
+      TrainedModel model, Optional<Assessment> assessment, @Nullable NumberErrors testErrors) {}
+
+  Assessed assess(
+      TrainedModel model,
+      TrainingJob job,
+      TrainingOutcome.Finished finished,
+      TrainingControl control)
+      throws IOException {
+    Optional<WholeTables> own = model.provenance().kind().wholeTables();
+    if (own.isPresent()) {
+      ModelInUse inUse = new ModelInUse(model.provenance(), model::predictNumbers);
+      WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
+      return new Assessed(judged.model(), Optional.of(judged.assessment()), judged.errors());
+    }
+    TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
+    return new Assessed(
+        safe, ofHeldOut(safe, job, finished.heldOut(), control), finished.test().errors());
+  }
 
   /** The model as it is if that fails; its predictions then have no mark. */
   static TrainedModel safeguard(
@@ -35,7 +61,7 @@ record ModelAssessor(ValidationCurve curve) {
   }
 
   /** Empty if that fails: the hours of a training are worth more than their assessment. */
-  Optional<Assessment> assess(
+  private Optional<Assessment> ofHeldOut(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
       return Assessor.assess(new FinishedTraining(model, job, heldOut, () -> step(control)), curve);

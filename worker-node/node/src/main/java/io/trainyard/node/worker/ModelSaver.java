@@ -3,6 +3,7 @@ package io.trainyard.node.worker;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelFile;
@@ -14,9 +15,11 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.store.BlobContent;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
 final class ModelSaver {
@@ -48,7 +51,8 @@ final class ModelSaver {
       TrainingJob job,
       TrainingOutcome.Finished finished,
       double loadSeconds,
-      TrainingControl control) {
+      TrainingControl control)
+      throws IOException {
     long start = System.nanoTime();
     ModelProvenance provenance =
         submitted
@@ -57,15 +61,15 @@ final class ModelSaver {
                 finished.epochs(),
                 Math.toIntExact(finished.iteration()))
             .withMargin(finished.margin());
-    TrainedModel trained =
-        ModelAssessor.safeguard(
+    ModelAssessor.Assessed judged =
+        assessor.assess(
             new TrainedModel(finished.networks(), provenance).withTrees(finished.trees()),
             job,
-            finished.heldOut(),
+            finished,
             control);
-    Optional<Assessment> assessment = assessor.assess(trained, job, finished.heldOut(), control);
+    Optional<Assessment> assessment = judged.assessment();
     TrainedModel assessed =
-        assessment.map(found -> ModelAssessor.attach(trained, found)).orElse(trained);
+        assessment.map(found -> ModelAssessor.attach(judged.model(), found)).orElse(judged.model());
     Map<String, String> attributes =
         Map.of("run", attemptSpec.runId(), "attempt", Integer.toString(attemptSpec.attempt()));
     BlobRecord model =
@@ -73,13 +77,20 @@ final class ModelSaver {
             () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(assessed, out), attributes));
     double saveSeconds = (System.nanoTime() - start) / NANOS;
     RunResult result =
-        result(model, finished, seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
+        result(
+            model,
+            finished,
+            judged.testErrors(),
+            seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
     return result.withAssessment(WeakerModel.mark(known, attemptSpec));
   }
 
   private static RunResult result(
-      BlobRecord model, TrainingOutcome.Finished finished, PhaseTimes seconds) {
+      BlobRecord model,
+      TrainingOutcome.Finished finished,
+      @Nullable NumberErrors testErrors,
+      PhaseTimes seconds) {
     return new RunResult(
         model.id(),
         model.rawBytes(),
@@ -96,7 +107,7 @@ final class ModelSaver {
         finished.workers().isEmpty() ? null : finished.workers(),
         finished.best().map(BestEpoch::epoch).orElse(null),
         Score.errorOf(finished.validationScore()),
-        finished.test().errors(),
+        testErrors,
         /* estimate= */ null,
         /* findings= */ List.of());
   }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public enum DatasetKind {
   TABLE(DatasetManifest.TABULAR_CLASSIFICATION, null),
   PICTURE(DatasetManifest.IMAGE_CLASSIFICATION, null),
-  SERIES(DatasetManifest.SERIES_CLASSIFICATION, new Axes("recordings", "channels", "step"));
+  SERIES(DatasetManifest.SERIES_CLASSIFICATION, new Axes("recordings", "channels", "step")),
+  FORECAST("time-series-forecast", null);
 
   private final String key;
   private final @Nullable Axes axes;

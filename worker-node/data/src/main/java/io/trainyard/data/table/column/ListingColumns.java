@@ -69,6 +69,11 @@ public final class ListingColumns {
     return NumberLabelDetection.asLabel(column, codes ? LabelKind.CLASSES : kind);
   }
 
+  /** A column of numbers as the label, even if they are all the same. */
+  public static TableColumn asNumberLabel(TableColumn column) {
+    return column.asNumberLabel();
+  }
+
   /** A column as numbers, dates or words. */
   public TableColumn column(int index) {
     return rules.understand(index, layout.names().get(index), profiles.get(index), null);

@@ -19,6 +19,8 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.run.RunRegistry;
@@ -148,6 +150,14 @@ public final class PredictionService implements Predictor {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
     ItemPreparer preparer = preparerOf(open.provenance());
+    Optional<WholeTables> whole = open.provenance().kind().wholeTables();
+    if (whole.isPresent()) {
+      ModelInUse inUse =
+          new ModelInUse(open.provenance(), inputs -> networks.classify(open, inputs));
+      List<String> notes =
+          new WholeTableAnswers(receiver, strict).answer(whole.get(), inUse, items, preparer);
+      return open.toList(List.of(), notes, millisecondsSince(start));
+    }
     PredictionBatch batch = new PredictionBatch(networks, open, top, strict, receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));
     batch.flush();

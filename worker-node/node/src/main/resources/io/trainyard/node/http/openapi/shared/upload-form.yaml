@@ -90,14 +90,18 @@ multipart/form-data:
       as:
         type: string
         description: Whether tables hold recordings, `series`, or independent rows, `table`.
+      horizon:
+        type: string
+        description: >-
+          For a table with times: forecast so many steps, from 1 to 1000.
       idColumn:
         type: string
         description: >-
-          For recordings: the column that names the recording of a row.
+          For recordings and forecasts: the column that names the recording or series of a row.
       timeColumn:
         type: string
         description: >-
-          For recordings: the column that orders the rows of a recording.
+          For recordings and forecasts: the column that orders their rows.
       window:
         type: string
         description: >-

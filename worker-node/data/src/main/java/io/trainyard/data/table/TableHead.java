@@ -1,9 +1,7 @@
-package io.trainyard.data.series;
+package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.table.ImportCellReader;
-import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
@@ -22,11 +20,11 @@ import java.util.stream.Stream;
  *
  * @param columns all of them, as numbers, dates or words
  */
-record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<String>> rows) {
+public record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<String>> rows) {
   private static final int MAX_CELLS = 100_000;
   private static final int MIN_ROWS = 10;
 
-  static TableHead of(ProfiledTable table, UploadOptions options) throws IOException {
+  public static TableHead of(ProfiledTable table, UploadOptions options) throws IOException {
     int width = table.layout().width();
     List<List<String>> rows = new ArrayList<>();
     try (DataRows all = table.rows((line, cells) -> {})) {
@@ -39,36 +37,36 @@ record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<Strin
     return new TableHead(table, IntStream.range(0, width).mapToObj(listing::column).toList(), rows);
   }
 
-  boolean header() {
+  public boolean header() {
     return table.layout().header();
   }
 
-  Stream<String> cells(TableColumn column) {
+  public Stream<String> cells(TableColumn column) {
     return rows.stream().map(row -> row.get(column.index()));
   }
 
-  long distinct(TableColumn column) {
+  public long distinct(TableColumn column) {
     return cells(column).distinct().count();
   }
 
   /** Whether most of its cells occur several times. */
-  boolean repeats(TableColumn column) {
+  public boolean repeats(TableColumn column) {
     return 2 * distinct(column) <= rows.size();
   }
 
   /** For how many rows a cell stays the same, on average. */
-  int meanRun(TableColumn column) {
+  public int meanRun(TableColumn column) {
     return rows.size() / (changes(column).cardinality() + 1);
   }
 
   /** The rows whose cell differs from the one above. */
-  BitSet changes(TableColumn column) {
+  public BitSet changes(TableColumn column) {
     List<String> cells = cells(column).toList();
     return rowsWhere(i -> !cells.get(i).equals(cells.get(i - 1)));
   }
 
   /** The rows whose number is lower than the one above. */
-  BitSet drops(TableColumn column) {
+  public BitSet drops(TableColumn column) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     return rowsWhere(i -> values[i] < values[i - 1]);
   }
@@ -80,7 +78,7 @@ record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<Strin
   }
 
   /** Whether at least this share of its changes go in one direction. */
-  boolean isOrdered(TableColumn column, double share) {
+  public boolean isOrdered(TableColumn column, double share) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     long up = IntStream.range(1, values.length).filter(i -> values[i] > values[i - 1]).count();
     long down = IntStream.range(1, values.length).filter(i -> values[i] < values[i - 1]).count();
@@ -88,7 +86,7 @@ record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<Strin
   }
 
   /** Whether its numbers rise by the same amount in each row, as times do. */
-  boolean counts(TableColumn column) {
+  public boolean counts(TableColumn column) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     double step = (values[values.length - 1] - values[0]) / (values.length - 1);
     return step > 0
@@ -96,12 +94,12 @@ record TableHead(ProfiledTable table, List<TableColumn> columns, List<List<Strin
             .allMatch(i -> Math.abs(values[i] - values[i - 1] - step) < step / 4);
   }
 
-  static boolean isEmpty(TableColumn column) {
+  public static boolean isEmpty(TableColumn column) {
     return column.profile().gaps() == column.profile().cells();
   }
 
   /** Returns NaN for what is missing or no number. */
-  static CellParser parser(TableColumn column) {
+  public static CellParser parser(TableColumn column) {
     NumericColumnFormat syntax = column.syntax();
     return ImportCellReader.numberParser(
         syntax == null ? NumericColumnFormat.DECIMAL_POINT : syntax, column.gapNumbers());

@@ -1,16 +1,15 @@
-package io.trainyard.contract.forecast;
+package io.trainyard.contract.dataset;
 
-import io.trainyard.contract.dataset.Feature;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesHistory;
+import io.trainyard.contract.forecast.TimeStep;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.dataset.NumberLabel;
 import java.util.Optional;
-import io.trainyard.contract.dataset.Preparation;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.dataset.TextColumn;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of series, whose next values a model forecasts. Its items are examples for the network:

@@ -1,0 +1,66 @@
+package io.trainyard.contract.internal.text;
+
+import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.RoundedEstimate;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Words an estimate in one language. */
+public record VerdictSentences(Sentences sentences, Locale locale) {
+  public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN, Locale.US);
+
+  /** "Expect about 91 % right (86 to 95)." */
+  public String expectation(Estimate estimate) {
+    ForecastSpan span = estimate.span();
+    return span == null
+        ? withFigures("verdict.expect.", estimate)
+        : fill("verdict.expect.forecast", estimate, next(span));
+  }
+
+  /** "Always guessing gives 20 %." */
+  public String baseline(Estimate estimate) {
+    ForecastSpan span = estimate.span();
+    return span == null
+        ? withFigures("verdict.baseline.", estimate)
+        : fill("verdict.baseline.forecast", estimate, baselineName(estimate));
+  }
+
+  /** "Always guessing", or "Repeating the last week". */
+  public String baselineName(Estimate estimate) {
+    ForecastSpan span = estimate.span();
+    return span == null
+        ? sentences.get("verdict.guessing")
+        : sentences
+            .find("forecast.repeating." + span.repeated())
+            .orElseGet(() -> sentences.get("forecast.repeating.season"));
+  }
+
+  /** On what the estimate rests. */
+  public String measured(Estimate estimate) {
+    ForecastSpan span = estimate.span();
+    return span == null
+        ? sentences.get("verdict.measured", estimate.items())
+        : sentences.get("verdict.measured.forecast", span.backtests());
+  }
+
+  /** "the next 14 days". */
+  public String next(ForecastSpan span) {
+    return sentences
+        .find("forecast.next." + span.unit(), span.steps())
+        .orElseGet(() -> sentences.get("forecast.next.step", span.steps()));
+  }
+
+  /** The text whose key is the prefix and the metric, with the rounded figures. */
+  public String withFigures(String prefix, Estimate estimate) {
+    return fill(prefix + estimate.score().metric().word(), estimate, "");
+  }
+
+  private String fill(String key, Estimate estimate, String words) {
+    RoundedEstimate rounded = estimate.rounded();
+    Stream<String> figures =
+        Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
+            .map(figure -> RoundedEstimate.text(figure, locale));
+    return sentences.get(key, Stream.concat(figures, Stream.of(words)).toArray());
+  }
+}

@@ -1,0 +1,161 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.TableColumn;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a table that have the time, the label and the ids of its series. */
+record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List<TableColumn> ids) {
+  private static final Pattern TIME_NAME =
+      Pattern.compile(
+          "(?i)(date|time|timestamp|datetime|zeit|datum|year|month|ds|jahr|monat)([ _(].*)?");
+
+  /** Throws INVALID_DATASET that names the option which decides. */
+  static ForecastColumns of(TableHead head, UploadOptions options) throws IOException {
+    String asked = options.series().timeColumn();
+    TableColumn time =
+        asked != null
+            ? named(head, "timeColumn", asked)
+            : findTime(head)
+                .orElseThrow(
+                    () ->
+                        DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES));
+    List<TableColumn> given = givenIds(head, options.series().idColumn());
+    List<TableColumn> others = new ArrayList<>(wanted(head, options));
+    others.remove(time);
+    others.removeAll(given);
+    TableColumn label = label(head, options.label(), time, others);
+    others.remove(label);
+    return new ForecastColumns(
+        head, time, label, given.isEmpty() ? IdDetection.find(head, time, others) : given);
+  }
+
+  /** The first column of dates, or else one of years or of numbers that is named like a time. */
+  static Optional<TableColumn> findTime(TableHead head) {
+    return Stream.concat(
+            head.columns().stream().filter(column -> hasDates(head, column)),
+            head.columns().stream().filter(column -> hasYears(head, column)))
+        .filter(column -> column.profile().varies())
+        .findFirst();
+  }
+
+  static boolean hasDates(TableHead head, TableColumn column) {
+    return column.use() == ColumnUse.DATE
+        ? column.syntax() != NumericColumnFormat.TIME
+        : head.cells(column).noneMatch(cell -> Double.isNaN(TimeCells.quarter(cell)));
+  }
+
+  private static boolean hasYears(TableHead head, TableColumn column) {
+    return column.use() == ColumnUse.NUMBER
+        && head.cells(column).allMatch(cell -> cell.matches("\\d*"))
+        && (TIME_NAME.matcher(column.name()).matches()
+            || (head.counts(column)
+                && head.cells(column).allMatch(cell -> cell.matches("(1[5-9]|20)\\d\\d"))));
+  }
+
+  /** Without those that the user has left out, and those that only number the rows. */
+  static List<TableColumn> wanted(TableHead head, UploadOptions options) {
+    List<TableColumn> leftOut =
+        options.columnUses().entrySet().stream()
+            .filter(use -> use.getValue() == ColumnUse.LEFT_OUT)
+            .map(use -> named(head, "columnUses", use.getKey()))
+            .toList();
+    return head.columns().stream()
+        .filter(column -> !leftOut.contains(column) && !TableHead.isEmpty(column))
+        .filter(
+            column ->
+                !head.header()
+                    || !head.table().layout().unnamed().get(column.index())
+                    || column.use() == ColumnUse.DATE)
+        .toList();
+  }
+
+  private static List<TableColumn> givenIds(TableHead head, @Nullable String asked) {
+    if (asked == null) {
+      return List.of();
+    }
+    boolean one = head.table().layout().names().contains(asked);
+    return (one ? Stream.of(asked) : Pattern.compile(",").splitAsStream(asked))
+        .map(name -> named(head, "idColumn", name.strip()))
+        .distinct()
+        .toList();
+  }
+
+  private static TableColumn label(
+      TableHead head, @Nullable String asked, TableColumn time, List<TableColumn> others)
+      throws IOException {
+    List<TableColumn> numbers =
+        new ArrayList<>(
+            (asked == null ? others.stream() : Stream.of(named(head, "label", asked)))
+                .filter(column -> column.use() == ColumnUse.NUMBER && !column.equals(time))
+                .toList());
+    if (numbers.size() > 1) {
+      numbers.removeAll(IdDetection.find(head, time, others));
+    }
+    if (numbers.size() > 1) {
+      List<String> names = numbers.stream().map(TableColumn::name).toList();
+      CodedReason why = CodedReason.of(ReasonCode.FORECAST_WHICH_LABEL, Words.some(names, 10));
+      throw DatasetErrors.missingOption("label", why.sentence(), names)
+          .withReason(ReasonCode.FORECAST_WHICH_LABEL, Words.some(names, 10));
+    }
+    return numbers.stream()
+        .findFirst()
+        .orElseThrow(() -> DatasetErrors.invalidOption("label", ReasonCode.FORECAST_NEEDS_NUMBER));
+  }
+
+  private static TableColumn named(TableHead head, String option, String asked) {
+    return head.columns().get(ColumnDetection.find(head.table().layout(), option, asked));
+  }
+
+  /**
+   * How the times are written. If all dates fit both orders, as 1/2/2024 does, the right one leaves
+   * fewer steps empty.
+   */
+  NumericColumnFormat timeFormat(UploadOptions options) {
+    NumericColumnFormat found = time.syntax();
+    if (found == null || found == NumericColumnFormat.TIME || found == NumericColumnFormat.YES_NO) {
+      return NumericColumnFormat.DATE_YEAR_FIRST;
+    }
+    boolean dayFirst = found == NumericColumnFormat.DATE_DAY_FIRST;
+    NumericColumnFormat other =
+        dayFirst ? NumericColumnFormat.DATE_MONTH_FIRST : NumericColumnFormat.DATE_DAY_FIRST;
+    boolean open =
+        options.dayFirst() == null && (dayFirst || found == NumericColumnFormat.DATE_MONTH_FIRST);
+    return open && steps(other) < steps(found) ? other : found;
+  }
+
+  /** How many steps the first rows span; the most if one of them cannot be read. */
+  private long steps(NumericColumnFormat format) {
+    CellParser parser = TimeCells.parser(format);
+    CellParser usual = TimeCells.parser(Objects.requireNonNull(time.syntax()));
+    double[] times =
+        head.cells(time)
+            .filter(cell -> !Double.isNaN(usual.parse(cell)))
+            .mapToDouble(parser::parse)
+            .sorted()
+            .distinct()
+            .toArray();
+    if (times.length == 0 || Double.isNaN(times[times.length - 1])) {
+      return Long.MAX_VALUE;
+    }
+    TimeStep step = new StepDetection(List.of(times)).ofDates();
+    return step.indexOf(times[times.length - 1]) - step.indexOf(times[0]);
+  }
+}

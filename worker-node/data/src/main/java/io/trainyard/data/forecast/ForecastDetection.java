@@ -1,0 +1,88 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.column.TableColumn;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Tells whether a table asks for a forecast although no option says so. */
+public final class ForecastDetection {
+  private static final int FEW_NUMBERS = 5;
+  private static final Pattern CLASS_NAME =
+      Pattern.compile("(?i)(label|class|target|klasse)[ _]?(id|name)?");
+
+  private ForecastDetection() {}
+
+  /** A table of times and one number can be nothing else. */
+  public static boolean isPlainSeries(TableHead head) {
+    List<TableColumn> columns =
+        ForecastColumns.wanted(head, UploadOptions.NONE).stream()
+            .filter(column -> head.distinct(column) > 1 || column.profile().varies())
+            .toList();
+    TableColumn time = ForecastColumns.findTime(head).orElse(null);
+    return columns.size() == 2
+        && time != null
+        && columns.contains(time)
+        && (ForecastColumns.hasDates(head, time) || head.isOrdered(time, 1))
+        && columns.stream().anyMatch(column -> !column.equals(time) && isQuantity(head, column));
+  }
+
+  /** Throws INVALID_DATASET for a table of times and one number. */
+  public static void refuseAsRecordings(TableHead head) throws IOException {
+    if (isPlainSeries(head)) {
+      String label = ForecastColumns.of(head, UploadOptions.NONE).label().name();
+      throw DatasetErrors.invalidOption(
+          "horizon", ReasonCode.FORECAST, head.table().text().name(), label);
+    }
+  }
+
+  private static boolean isQuantity(TableHead head, TableColumn column) {
+    return column.use() == ColumnUse.NUMBER
+        && !CLASS_NAME.matcher(column.name()).matches()
+        && head.distinct(column) > FEW_NUMBERS;
+  }
+
+  /** For a table that was read as rows with a number as their label, but has regular dates. */
+  public static Optional<DataWarning> hint(TableHead head, UploadOptions options, String label) {
+    return ForecastColumns.findTime(head)
+        .filter(time -> ForecastColumns.hasDates(head, time))
+        .flatMap(time -> hint(new ForecastColumns(head, time, time, List.of()), options, label));
+  }
+
+  private static Optional<DataWarning> hint(
+      ForecastColumns columns, UploadOptions options, String label) {
+    CellParser parser = TimeCells.parser(columns.timeFormat(options));
+    double[] times =
+        columns
+            .head()
+            .cells(columns.time())
+            .mapToDouble(parser::parse)
+            .filter(Double::isFinite)
+            .sorted()
+            .distinct()
+            .toArray();
+    if (times.length < 2 * Horizons.FEWEST_VALUES) {
+      return Optional.empty();
+    }
+    TimeStep step = new StepDetection(List.of(times)).ofDates();
+    long steps = step.indexOf(times[times.length - 1]) - step.indexOf(times[0]) + 1;
+    int horizon = Horizons.usual(step, steps);
+    Map<String, String> proposed = Map.of("horizon", Integer.toString(horizon), "label", label);
+    return 10L * times.length < 9 * steps
+        ? Optional.empty()
+        : Optional.of(
+            DataWarning.of(
+                ImportNote.LOOKS_LIKE_FORECAST, proposed, columns.time().name(), horizon));
+  }
+}

@@ -1,0 +1,67 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.List;
+import java.util.Map;
+
+/** Chooses how far a forecast goes, and how much of the past is kept for its backtests. */
+final class Horizons {
+  /** Fewer values cannot be both learned and tested. */
+  static final int FEWEST_VALUES = 8;
+
+  private static final int OTHERWISE = 10;
+  private static final Map<String, Integer> USUAL =
+      Map.of(
+          "minute",
+          60,
+          "hour",
+          24,
+          "day",
+          14,
+          "workingDay",
+          10,
+          "week",
+          8,
+          "month",
+          12,
+          "quarter",
+          4,
+          "year",
+          3);
+
+  /** One series needs more backtests than many for the same certainty. */
+  private static final int BACKTESTS_OF_FEW = 8;
+
+  private static final int BACKTESTS_OF_MANY = 3;
+  private static final int FEW_SERIES = 10;
+  private static final int FEWEST_TESTED = 48;
+
+  private Horizons() {}
+
+  /** Two weeks of days, a year of months, a day of shorter steps; at most a third of the values. */
+  static int usual(TimeStep step, long values) {
+    int season = step.season(200);
+    int usual = USUAL.getOrDefault(step.word(), season > 1 ? season : OTHERWISE);
+    return (int) Math.max(1, Math.min(usual, values / 3));
+  }
+
+  /**
+   * See {@link ForecastPreparation#cutoff}. Backtests take a fifth, or a third of a short history.
+   */
+  static long cutoff(List<Series> all, int horizon) {
+    long[] ends =
+        all.stream()
+            .filter(one -> one.length() >= FEWEST_VALUES)
+            .mapToLong(Series::end)
+            .sorted()
+            .toArray();
+    long end = ends[ends.length / 2];
+    long steps = all.stream().mapToLong(one -> end - one.first()).max().orElseThrow();
+    long wanted =
+        Math.max(
+            (long) horizon * (all.size() <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY),
+            FEWEST_TESTED / all.size());
+    return end - Math.min(wanted, Math.max(Math.min(horizon, steps / 3), steps / 5));
+  }
+}

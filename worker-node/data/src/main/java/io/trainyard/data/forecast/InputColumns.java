@@ -1,0 +1,94 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.column.ListingColumns;
+import io.trainyard.data.table.column.TableColumn;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The other columns of a table of series, from which a forecast can learn. */
+final class InputColumns {
+  static final int MAX_INPUTS = 24;
+  private static final int MAX_WORDS = 12;
+
+  /** One number that a column gives; see {@link ForecastSource.Input#word}. */
+  record Candidate(TableColumn column, @Nullable String word) {}
+
+  private InputColumns() {}
+
+  /** Numbers, yes and no, and categories of few words, as far as there is room. */
+  static List<Candidate> of(ForecastColumns columns, UploadOptions options) {
+    TableHead head = columns.head();
+    List<String> quantities =
+        new ListingColumns(head.table().layout(), head.table().profiles(), options).numbers();
+    List<Candidate> all = new ArrayList<>();
+    for (TableColumn column : ForecastColumns.wanted(head, options)) {
+      List<Candidate> own = of(column, quantities);
+      boolean taken =
+          column.equals(columns.time())
+              || column.equals(columns.label())
+              || columns.ids().contains(column);
+      if (!taken && all.size() + own.size() <= MAX_INPUTS) {
+        all.addAll(own);
+      }
+    }
+    return all;
+  }
+
+  private static List<Candidate> of(TableColumn column, List<String> quantities) {
+    if (column.use() == ColumnUse.YES_NO || quantities.contains(column.name())) {
+      return List.of(new Candidate(column, null));
+    }
+    boolean varies = column.profile().varies() || column.profile().gaps() > 0;
+    List<String> words = column.use() == ColumnUse.CATEGORY ? column.words().names() : List.of();
+    return !varies || words.size() > MAX_WORDS
+        ? List.of()
+        : words.stream()
+            .filter(word -> !word.isEmpty())
+            .map(word -> new Candidate(column, word))
+            .toList();
+  }
+
+  /**
+   * An empty cell of a category says that it has none of the words, as on a day without a holiday.
+   */
+  static Observations.Cell cell(TableColumn column, @Nullable String word) {
+    return new Observations.Cell(
+        column.index(),
+        word == null
+            ? TableHead.parser(column)
+            : text -> text.toString().strip().equalsIgnoreCase(word) ? 1 : 0);
+  }
+
+  /** A column is known in advance if rows after the last values have it. */
+  static List<ForecastSource.Input> describe(
+      List<Candidate> candidates, Observations rows, SeriesGrid grid) {
+    int[] future = IntStream.range(0, rows.rows()).filter(grid::isFuture).toArray();
+    Set<String> known = new HashSet<>();
+    for (int i = 0; i < candidates.size(); i++) {
+      int input = i;
+      Candidate one = candidates.get(i);
+      long filled =
+          IntStream.of(future)
+              .mapToDouble(row -> rows.input(input, row))
+              .filter(number -> one.word() == null ? !Double.isNaN(number) : number > 0)
+              .count();
+      if (one.word() == null ? 2 * filled > future.length : filled > 0) {
+        known.add(one.column().name());
+      }
+    }
+    return candidates.stream()
+        .map(
+            one ->
+                new ForecastSource.Input(
+                    one.column().name(), one.word(), known.contains(one.column().name())))
+        .toList();
+  }
+}

@@ -1,0 +1,152 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ListingColumns;
+import io.trainyard.data.table.column.TableColumn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The series from which a model forecasts, and what a person should know about them.
+ *
+ * @param series each has a value
+ */
+public record NewerHistory(List<Series> series, List<String> notes) {
+  private static final int NAMED = 5;
+
+  /**
+   * Reads the series of a table. Each goes on from the model's own history if that reaches its
+   * first row, so new rows are enough. An empty file stands for the model's history.
+   */
+  public static NewerHistory read(ForecastPreparation model, DatasetFile file, Path scratch)
+      throws IOException {
+    List<Series> own = model.history().stream().map(Series::of).toList();
+    if (Files.size(file.path()) == 0) {
+      return checked(model, own, List.of());
+    }
+    try (ProfiledTable table = ProfiledTable.open(file, scratch, null, null)) {
+      Observations rows = Observations.read(table, layout(model.source(), table));
+      SeriesGrid grid = new SeriesGrid(rows, model.step());
+      Map<List<String>, Series> byId =
+          own.stream().collect(Collectors.toMap(Series::id, one -> one, (one, again) -> one));
+      List<Series> joined =
+          grid.series(model.source().sums()).stream()
+              .map(
+                  given -> byId.containsKey(given.id()) ? given.after(byId.get(given.id())) : given)
+              .toList();
+      return checked(model, joined, ForecastSummary.aboutRows(model.source(), rows, grid));
+    }
+  }
+
+  private static Observations.Layout layout(ForecastSource source, ProfiledTable table) {
+    ListingColumns columns = new ListingColumns(table.layout(), table.profiles());
+    Function<String, TableColumn> needed =
+        name -> find(table, name).map(columns::column).orElseThrow(() -> missing(table, name));
+    int time = needed.apply(source.timeColumn()).index();
+    Observations.Cell none = new Observations.Cell(-1, text -> Double.NaN);
+    return new Observations.Layout(
+        new Observations.Cell(
+            time,
+            TimeCells.parser(
+                ColumnDetection.syntaxIn(table.profiles(), time, source.timeFormat()))),
+        source.idColumns().stream().map(needed).map(TableColumn::index).toList(),
+        label(source, table, needed),
+        source.inputs().stream()
+            .map(
+                input ->
+                    find(table, input.column())
+                        .map(index -> InputColumns.cell(columns.column(index), input.word()))
+                        .orElse(none))
+            .toList());
+  }
+
+  /** A table that only plans the inputs needs no label. */
+  private static Observations.Cell label(
+      ForecastSource source, ProfiledTable table, Function<String, TableColumn> needed) {
+    if (find(table, source.label()).isEmpty() && !source.inputColumns(true).isEmpty()) {
+      return new Observations.Cell(-1, text -> Double.NaN);
+    }
+    TableColumn label = needed.apply(source.label());
+    return label.use() == ColumnUse.NUMBER
+        ? ForecastReader.labelCell(label)
+        : InputColumns.cell(label, null);
+  }
+
+  private static Optional<Integer> find(ProfiledTable table, String name) {
+    List<String> names = table.layout().names();
+    return IntStream.range(0, names.size())
+        .filter(i -> names.get(i).equalsIgnoreCase(name))
+        .boxed()
+        .findFirst();
+  }
+
+  private static TrainyardException missing(ProfiledTable table, String name) {
+    return TrainyardException.of(
+        ErrorCode.INVALID_ITEM,
+        CodedReason.of(ReasonCode.FORECAST_COLUMN_MISSING, table.text().name(), name));
+  }
+
+  private static NewerHistory checked(
+      ForecastPreparation model, List<Series> all, List<String> aboutRows) {
+    List<String> notes = new ArrayList<>(aboutRows);
+    List<Series> usable = all.stream().filter(one -> one.known().findAny().isPresent()).toList();
+    if (usable.isEmpty()) {
+      throw TrainyardException.of(
+          ErrorCode.INVALID_ITEM,
+          CodedReason.of(ReasonCode.FORECAST_NO_VALUES, model.source().label()));
+    }
+    note(ImportNote.FORECAST_WITHOUT_VALUES, all, values -> values == 0).ifPresent(notes::add);
+    note(ImportNote.FORECAST_FEW_VALUES, usable, values -> values < Horizons.FEWEST_VALUES)
+        .ifPresent(notes::add);
+    List<String> unplanned = unplanned(model, usable);
+    if (!unplanned.isEmpty()) {
+      notes.add(ImportNote.FORECAST_INPUTS_MISSING.sentence(Words.some(unplanned, NAMED)));
+    }
+    return new NewerHistory(usable, notes);
+  }
+
+  private static Optional<String> note(ImportNote note, List<Series> all, LongPredicate values) {
+    List<String> names =
+        all.stream()
+            .filter(one -> values.test(one.known().count()))
+            .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(note.sentence(Words.some(names, NAMED)));
+  }
+
+  /** The columns that should be known in advance, but end before the horizon does. */
+  private static List<String> unplanned(ForecastPreparation model, List<Series> all) {
+    List<ForecastSource.Input> inputs = model.source().inputs();
+    return IntStream.range(0, inputs.size())
+        .filter(i -> inputs.get(i).known())
+        .filter(
+            i ->
+                all.stream()
+                    .anyMatch(one -> Float.isNaN(one.inputAt(i, one.end() + model.horizon() - 1))))
+        .mapToObj(i -> inputs.get(i).column())
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,146 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/** The rows of a table of series as numbers, in the order of the file. */
+final class Observations {
+  /** 64 MB as floats; a time counts twice. */
+  static final long MAX_CELLS = 24_000_000;
+
+  static final int MAX_SERIES = 20_000;
+
+  /** The step shows in so many rows. */
+  private static final int ROWS_FOR_STEP = 300_000;
+
+  /** Larger times, also plain numbers, are mistakes: the year 10,000 begins there. */
+  private static final double LATEST = 2.5e11;
+
+  private final Map<List<String>, Integer> ids = new LinkedHashMap<>();
+  private final double[] times;
+  private final int[] series;
+  private final float[] values;
+  private final float[][] inputs;
+  private int rows;
+  private long skipped;
+
+  /**
+   * Where the cells of a row are, and how they are read.
+   *
+   * @param inputs a column of -1 is missing
+   */
+  record Layout(Cell time, List<Integer> ids, Cell label, List<Cell> inputs) {}
+
+  record Cell(int column, CellParser parser) {
+    double of(Row row) {
+      return column < 0 ? Double.NaN : parser.parse(row.cell(column));
+    }
+
+    float floatOf(Row row) {
+      double number = of(row);
+      return Math.abs(number) <= NumberLabel.MAX_VALUE ? (float) number : Float.NaN;
+    }
+  }
+
+  private Observations(int capacity, int inputCount) {
+    times = new double[capacity];
+    series = new int[capacity];
+    values = new float[capacity];
+    inputs = new float[inputCount][capacity];
+  }
+
+  /** Throws INVALID_DATASET if the table is too large, or has no row with a time. */
+  static Observations read(ProfiledTable table, Layout layout) throws IOException {
+    long capacity = table.profiles().get(0).cells();
+    long mostRows = MAX_CELLS / (4 + layout.inputs().size());
+    if (capacity > mostRows) {
+      throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
+    }
+    Observations all = new Observations((int) capacity, layout.inputs().size());
+    try (DataRows rows = table.rows((line, cells) -> all.skipped++)) {
+      for (Row row = new Row(); rows.read(row); ) {
+        all.add(row, layout);
+        if (all.ids.size() > MAX_SERIES) {
+          throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
+        }
+      }
+    }
+    if (all.rows == 0) {
+      throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
+    }
+    return all;
+  }
+
+  private void add(Row row, Layout layout) {
+    double time = layout.time().of(row);
+    if (!(Math.abs(time) < LATEST)) {
+      skipped++;
+      return;
+    }
+    List<String> id = layout.ids().stream().map(i -> row.cell(i).toString().strip()).toList();
+    times[rows] = time;
+    series[rows] = ids.computeIfAbsent(id, unused -> ids.size());
+    values[rows] = layout.label().floatOf(row);
+    for (int i = 0; i < inputs.length; i++) {
+      inputs[i][rows] = layout.inputs().get(i).floatOf(row);
+    }
+    rows++;
+  }
+
+  int rows() {
+    return rows;
+  }
+
+  /** Rows without a readable time, or with another number of cells. */
+  long skipped() {
+    return skipped;
+  }
+
+  List<List<String>> ids() {
+    return List.copyOf(ids.keySet());
+  }
+
+  double time(int row) {
+    return times[row];
+  }
+
+  int series(int row) {
+    return series[row];
+  }
+
+  float value(int row) {
+    return values[row];
+  }
+
+  float input(int input, int row) {
+    return inputs[input][row];
+  }
+
+  int inputs() {
+    return inputs.length;
+  }
+
+  /** The different times of the first series, rising; of all, unless there are many rows. */
+  List<double[]> timesOfSeries() {
+    long wanted = Math.max(1, (long) ids.size() * ROWS_FOR_STEP / rows);
+    List<DoubleStream.Builder> found =
+        Stream.generate(DoubleStream::builder).limit(Math.min(wanted, ids.size())).toList();
+    for (int row = 0; row < rows; row++) {
+      if (series[row] < found.size()) {
+        found.get(series[row]).add(times[row]);
+      }
+    }
+    return found.stream().map(one -> one.build().sorted().distinct().toArray()).toList();
+  }
+}

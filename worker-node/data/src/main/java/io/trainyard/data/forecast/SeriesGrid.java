@@ -1,0 +1,137 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.TimeStep;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Puts observations at the steps of their series. */
+final class SeriesGrid {
+  /** Of all series and inputs together; older steps are left out. */
+  private static final long MAX_NUMBERS = 6_000_000;
+
+  private static final int MAX_STEPS = 50_000;
+
+  private final Observations rows;
+  private final TimeStep step;
+  private final long[] first;
+  private final long[] last;
+  private final long[] lastRow;
+  private final int[][] counts;
+
+  SeriesGrid(Observations rows, TimeStep step) {
+    this.rows = rows;
+    this.step = step;
+    int series = rows.ids().size();
+    first = filled(series, Long.MAX_VALUE);
+    last = filled(series, Long.MIN_VALUE);
+    lastRow = filled(series, Long.MIN_VALUE);
+    counts = new int[series][];
+    measure();
+    count();
+  }
+
+  private static long[] filled(int length, long value) {
+    return LongStream.generate(() -> value).limit(length).toArray();
+  }
+
+  private void measure() {
+    for (int row = 0; row < rows.rows(); row++) {
+      int series = rows.series(row);
+      long index = step.indexOf(rows.time(row));
+      first[series] = Math.min(first[series], index);
+      lastRow[series] = Math.max(lastRow[series], index);
+      last[series] = Float.isNaN(rows.value(row)) ? last[series] : Math.max(last[series], index);
+    }
+    long most = Math.min(MAX_STEPS, MAX_NUMBERS / first.length / (1 + rows.inputs()));
+    for (int series = 0; series < first.length; series++) {
+      // Rows that only give inputs for the future have no last value.
+      last[series] = last[series] == Long.MIN_VALUE ? first[series] - 1 : last[series];
+      first[series] = Math.max(first[series], last[series] - most + 1);
+      long ahead = Math.min(most, ForecastPreparation.MAX_HORIZON);
+      lastRow[series] = Math.min(lastRow[series], last[series] + ahead);
+      counts[series] = new int[(int) (last[series] - first[series] + 1)];
+    }
+  }
+
+  private void count() {
+    for (int row = 0; row < rows.rows(); row++) {
+      long at = position(row);
+      if (at >= 0 && !Float.isNaN(rows.value(row))) {
+        counts[rows.series(row)][(int) at]++;
+      }
+    }
+  }
+
+  private long position(int row) {
+    return step.indexOf(rows.time(row)) - first[rows.series(row)];
+  }
+
+  /** How many steps have a number of values that the test accepts. */
+  long steps(IntPredicate values) {
+    return Stream.of(counts).flatMapToInt(IntStream::of).filter(values).count();
+  }
+
+  /** Whether a row lies after the last value of its series. */
+  boolean isFuture(int row) {
+    return step.indexOf(rows.time(row)) > last[rows.series(row)];
+  }
+
+  /** How many steps the rows usually go beyond the values. */
+  int futureSteps() {
+    long[] ahead = IntStream.range(0, last.length).mapToLong(i -> lastRow[i] - last[i]).toArray();
+    Arrays.sort(ahead);
+    return (int) ahead[ahead.length / 2];
+  }
+
+  /** In the order of their first rows. See {@link ForecastSource#sums}. */
+  List<Series> series(boolean sums) {
+    float[][] values = merged(rows::value, last, sums);
+    List<float[][]> inputs =
+        IntStream.range(0, rows.inputs())
+            .mapToObj(input -> merged(row -> rows.input(input, row), lastRow, false))
+            .toList();
+    long end = LongStream.of(last).max().orElseThrow() + 1;
+    List<List<String>> ids = rows.ids();
+    List<Series> all = new ArrayList<>();
+    for (int i = 0; i < values.length; i++) {
+      int series = i;
+      // A product that was not sold lately still has its next days at the end of the table.
+      boolean padded = sums && values[i].length > 0 && end - last[i] < values[i].length;
+      float[] own = padded ? Arrays.copyOf(values[i], (int) (end - first[i])) : values[i];
+      all.add(
+          new Series(ids.get(i), first[i], own, inputs.stream().map(one -> one[series]).toList()));
+    }
+    return all;
+  }
+
+  private float[][] merged(IntToDoubleFunction cell, long[] until, boolean sums) {
+    float[][] merged = new float[first.length][];
+    int[][] seen = new int[first.length][];
+    Arrays.setAll(merged, i -> new float[(int) (until[i] - first[i] + 1)]);
+    Arrays.setAll(seen, i -> new int[merged[i].length]);
+    for (int row = 0; row < rows.rows(); row++) {
+      int series = rows.series(row);
+      long at = position(row);
+      double number = cell.applyAsDouble(row);
+      if (at >= 0 && at < merged[series].length && !Double.isNaN(number)) {
+        merged[series][(int) at] += (float) number;
+        seen[series][(int) at]++;
+      }
+    }
+    for (int series = 0; !sums && series < merged.length; series++) {
+      for (int at = 0; at < merged[series].length; at++) {
+        // Without a row, this is 0 / 0: the NaN of a gap.
+        merged[series][at] /= seen[series][at];
+      }
+    }
+    return merged;
+  }
+}

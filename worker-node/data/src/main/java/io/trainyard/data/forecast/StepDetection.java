@@ -1,0 +1,129 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.contract.forecast.TimeStep.Unit;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the step of series from the distances between their times. Most times must lie on the
+ * steps; irregular ones, such as those of receipts, are gathered by day or by hour.
+ *
+ * @param times the different times of each series, rising
+ */
+record StepDetection(List<double[]> times) {
+  private static final int DAY = TimeStep.DAY_SECONDS;
+  private static final int HOUR = 3600;
+  private static final double MONTH_DAYS = 30.44;
+  private static final int SHORTEST_MONTH = 28;
+  private static final int DAYS_WORTH_A_SERIES = 21;
+  private static final double MOST = 0.8;
+
+  /** The steps in seconds at which clocks that run unevenly aim. */
+  private static final List<Integer> ROUND_STEPS =
+      List.of(1, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, HOUR, 2 * HOUR, 6 * HOUR);
+
+  /** For years and counters. */
+  TimeStep ofNumbers() {
+    boolean years = all().allMatch(time -> time >= 1000 && time <= 2500);
+    return step(years ? Unit.YEAR : Unit.NUMBER, commonCount(distances(Unit.NUMBER)));
+  }
+
+  TimeStep ofDates() {
+    long[] seconds = distances(Unit.SECOND);
+    return seconds.length == 0 || seconds[seconds.length / 4] > 0.8 * DAY
+        ? ofDays()
+        : ofSeconds(seconds);
+  }
+
+  private TimeStep ofDays() {
+    long[] days = distances(Unit.DAY);
+    boolean months =
+        share(days, one -> one >= SHORTEST_MONTH) > MOST
+            && share(days, one -> Math.abs(Math.IEEEremainder(one, MONTH_DAYS)) < 5) > MOST
+            && share(days, one -> one == SHORTEST_MONTH) < MOST;
+    if (months) {
+      return ofMonths();
+    }
+    int count = commonCount(days);
+    boolean workingDays =
+        count == 1
+            && LongStream.of(days).filter(one -> one == 3).count() > 1
+            && dates().allMatch(date -> date.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0);
+    return step(workingDays ? Unit.WORKING_DAY : Unit.DAY, count);
+  }
+
+  /** The last working day of a month counts as its end. */
+  private TimeStep ofMonths() {
+    long[] days = dates().mapToLong(LocalDate::getDayOfMonth).sorted().toArray();
+    long usual = days[days.length / 2];
+    int day = usual >= 30 ? TimeStep.LAST_DAY : (int) usual;
+    return new TimeStep(Unit.MONTH, commonCount(distances(Unit.MONTH)), anchor(Unit.MONTH), day);
+  }
+
+  private TimeStep ofSeconds(long[] seconds) {
+    long median = seconds[seconds.length / 2];
+    if (share(seconds, one -> one % median == 0) > MOST
+        && share(seconds, one -> one == median) > 0.5) {
+      return step(Unit.SECOND, (int) Math.min(Integer.MAX_VALUE, median));
+    }
+    DoubleSummaryStatistics range = all().summaryStatistics();
+    return ROUND_STEPS.stream()
+        .filter(step -> share(seconds, one -> Math.abs(one - step) <= step / 5) > MOST)
+        .findFirst()
+        .map(step -> new TimeStep(Unit.SECOND, step, 0, 1))
+        .orElseGet(
+            () ->
+                range.getMax() - range.getMin() >= DAYS_WORTH_A_SERIES * DAY
+                    ? step(Unit.DAY, 1)
+                    : new TimeStep(Unit.SECOND, HOUR, 0, 1));
+  }
+
+  private TimeStep step(Unit unit, int count) {
+    return new TimeStep(unit, count, anchor(unit), 1);
+  }
+
+  private long anchor(Unit unit) {
+    return TimeStep.unitsOf(unit, all().max().orElseThrow());
+  }
+
+  /** The usual distance if most others are its multiples, and otherwise 1. */
+  private static int commonCount(long[] sorted) {
+    long usual = sorted.length == 0 ? 1 : sorted[sorted.length / 4];
+    return usual <= Integer.MAX_VALUE && share(sorted, one -> one % usual == 0) > MOST
+        ? (int) usual
+        : 1;
+  }
+
+  /** Sorted, and without those of 0. */
+  private long[] distances(Unit unit) {
+    return times.stream()
+        .flatMapToLong(
+            one ->
+                IntStream.range(1, one.length)
+                    .mapToLong(
+                        i -> TimeStep.unitsOf(unit, one[i]) - TimeStep.unitsOf(unit, one[i - 1])))
+        .filter(distance -> distance > 0)
+        .sorted()
+        .toArray();
+  }
+
+  private static double share(long[] distances, LongPredicate holds) {
+    return (double) LongStream.of(distances).filter(holds).count() / Math.max(1, distances.length);
+  }
+
+  private DoubleStream all() {
+    return times.stream().flatMapToDouble(DoubleStream::of);
+  }
+
+  private Stream<LocalDate> dates() {
+    return all().mapToObj(time -> LocalDate.ofEpochDay(TimeStep.unitsOf(Unit.DAY, time)));
+  }
+}

@@ -1,0 +1,48 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.table.cell.CellParser;
+import java.time.LocalDate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the times of series. */
+final class TimeCells {
+  private static final Pattern ZONE =
+      Pattern.compile("(?i)(?<=:\\d\\d)([.,]\\d+)? ?(z|(utc|gmt)?[+-]\\d\\d?(:?\\d\\d)?|utc|gmt)$");
+  private static final Pattern QUARTER =
+      Pattern.compile("(?i)(\\d{4})[ /-]?q([1-4])|q([1-4])[ /-]?(\\d{4})");
+
+  private TimeCells() {}
+
+  /** Gives seconds since 1970, or the plain number if the format is one of numbers. */
+  static CellParser parser(NumericColumnFormat format) {
+    CellParser usual = CellParser.of(format);
+    if (isNumber(format)) {
+      return usual;
+    }
+    return cell -> {
+      // Shops and offices follow the local clock, and midnight in Berlin is not the day before.
+      double time = usual.parse(cell.length() > 10 ? ZONE.matcher(cell).replaceFirst("") : cell);
+      return Double.isNaN(time) ? quarter(cell) : time;
+    };
+  }
+
+  static boolean isNumber(NumericColumnFormat format) {
+    return format == NumericColumnFormat.DECIMAL_POINT
+        || format == NumericColumnFormat.DECIMAL_COMMA;
+  }
+
+  /** The start of a quarter such as 2026 Q1; NaN for anything else. */
+  static double quarter(CharSequence cell) {
+    Matcher found = QUARTER.matcher(cell);
+    if (!found.matches()) {
+      return Double.NaN;
+    }
+    boolean yearFirst = found.group(1) != null;
+    int year = Integer.parseInt(found.group(yearFirst ? 1 : 4));
+    int quarter = Integer.parseInt(found.group(yearFirst ? 2 : 3));
+    return (double) LocalDate.of(year, 3 * quarter - 2, 1).toEpochDay() * TimeStep.DAY_SECONDS;
+  }
+}

@@ -1,0 +1,99 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.forecast.ForecastData;
+import io.trainyard.data.forecast.NewerHistory;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.export.KindExport;
+import io.trainyard.engine.export.OnnxInputs;
+import io.trainyard.engine.export.OnnxRefusedException;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.familiarity.ItemView;
+import io.trainyard.engine.kind.ModelAdvice;
+import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.engine.model.TrainedModel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/** The models of series: a network on examples of their past, in a mean with other forecasters. */
+public record ForecastKind(ForecastPreparation forecast)
+    implements ModelKind, WholeTables, KindExport {
+
+  @Override
+  public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
+    return ModelAdvice.of(ModelAdvice.Approach.FROM_SCRATCH, ReasonCode.CHOSE_FOR_FORECAST);
+  }
+
+  @Override
+  public Folds folds() {
+    return Folds.NEVER;
+  }
+
+  @Override
+  public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<ItemView> familiarityView(ItemShape input, Optional<Embedding> embedding) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> shapeHint() {
+    return Optional.of("Use an MLP for this forecast.");
+  }
+
+  @Override
+  public Optional<WholeTables> wholeTables() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step) throws IOException {
+    return new ForecastJudge(forecast).judge(trained, inUse, step);
+  }
+
+  @Override
+  public void answer(ModelInUse inUse, DatasetFile table, Path scratch, Answers answers)
+      throws IOException {
+    NewerHistory history = NewerHistory.read(forecast, table, scratch);
+    ForecastData data = new ForecastData(forecast);
+    answers.begin(data.columns(), history.notes());
+    new Forecasts(forecast, Members.of(forecast, inUse))
+        .of(
+            history.series(),
+            (series, steps) -> {
+              for (int ahead = 0; ahead < steps.size(); ahead++) {
+                answers.add(data.cells(series, series.end() + ahead), steps.get(ahead));
+              }
+            });
+  }
+
+  @Override
+  public KindExport export(ItemShape item, Optional<Embedding> embedding) {
+    return this;
+  }
+
+  @Override
+  public Templates readme() {
+    return Templates.beside(ForecastKind.class);
+  }
+
+  @Override
+  public OnnxInputs onnx() {
+    throw new OnnxRefusedException(CodedReason.of(ReasonCode.FORECAST_WITHOUT_ONNX).sentence());
+  }
+}

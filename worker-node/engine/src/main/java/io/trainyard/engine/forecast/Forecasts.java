@@ -1,0 +1,39 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.data.forecast.Series;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The forecasts of a model from the ends of series. */
+record Forecasts(ForecastPreparation model, Members members) {
+  private static final int AT_ONCE = 32;
+
+  /** Receives the forecast of one series. */
+  @FunctionalInterface
+  interface Receiver {
+    void accept(Series series, List<PredictedNumber> steps) throws IOException;
+  }
+
+  /** Hands on each forecast soon, so that the receiver can stop the rest. */
+  void of(List<Series> all, Receiver receiver) throws IOException {
+    Margins margins = new Margins(model);
+    ForecastBlend blend =
+        Objects.requireNonNullElseGet(
+            model.blend(), () -> new ForecastBlend(Map.of(), margins.assumed()));
+    for (int from = 0; from < all.size(); from += AT_ONCE) {
+      List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
+      List<Series> pasts =
+          some.stream().map(one -> one.before(one.end(), model.source(), model.horizon())).toList();
+      List<Map<String, double[]>> forecasts = members.forecast(pasts);
+      for (int i = 0; i < some.size(); i++) {
+        double[] mean = Members.mean(pasts.get(i), forecasts.get(i), blend.weights());
+        receiver.accept(some.get(i), margins.around(mean, pasts.get(i), blend.margins()));
+      }
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.data.forecast.Series;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The baseline of a verdict: it repeats the last season, or the last value if there is none. */
+record LastSeason(int season, int horizon) implements Forecaster {
+  static LastSeason of(ForecastPreparation model) {
+    return new LastSeason(model.step().season(model.scaling().longest()), model.horizon());
+  }
+
+  @Override
+  public List<double[]> forecast(List<Series> pasts) {
+    return pasts.stream().map(past -> repeated(past.filled(season))).toList();
+  }
+
+  private double[] repeated(double[] values) {
+    int length = values.length >= season ? season : 1;
+    return IntStream.range(0, horizon)
+        .mapToDouble(ahead -> values[values.length - length + ahead % length])
+        .toArray();
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.engine.forecast;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Weighs the members of a forecast by their errors. Weights start equal, and move with evidence.
+ */
+final class MemberWeights {
+  /** With so many errors, the weights move half as far as they can. */
+  private static final double HALF_EVIDENCE = 50;
+
+  /** With all evidence, twice the error gives a sixteenth of the weight. */
+  private static final double POWER = 4;
+
+  private MemberWeights() {}
+
+  /** From the errors at times before {@code until}. */
+  static Map<String, Double> of(Members members, List<Backtest> backtests, long until) {
+    Map<String, DoubleSummaryStatistics> errors = new LinkedHashMap<>();
+    members.byName().keySet().forEach(name -> errors.put(name, errors(name, backtests, until)));
+    double best = errors.values().stream().mapToDouble(one -> one.getAverage()).min().orElseThrow();
+    Map<String, Double> weights = new LinkedHashMap<>();
+    errors.forEach(
+        (name, own) -> {
+          double power = POWER * own.getCount() / (own.getCount() + HALF_EVIDENCE);
+          double ratio = own.getAverage() > 0 ? best / own.getAverage() : 1;
+          weights.put(name, StrictMath.pow(ratio, power));
+        });
+    double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
+    weights.replaceAll((name, weight) -> weight / total);
+    return weights;
+  }
+
+  private static DoubleSummaryStatistics errors(String name, List<Backtest> all, long until) {
+    return all.stream()
+        .flatMapToDouble(
+            test -> {
+              double[] forecast = Objects.requireNonNull(test.members().get(name));
+              return test.judged()
+                  .filter(ahead -> test.origin() + ahead < until)
+                  .mapToDouble(ahead -> Math.abs(forecast[ahead] - test.actual()[ahead]));
+            })
+        .summaryStatistics();
+  }
+}

@@ -1,0 +1,55 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.score.MemberScore;
+import io.trainyard.data.forecast.Series;
+import io.trainyard.engine.kind.ModelInUse;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.DoubleStream;
+
+/** The forecasters of a model by their names. */
+record Members(Map<String, Forecaster> byName) {
+  /** The one list of them. */
+  static Members of(ForecastPreparation model, ModelInUse inUse) {
+    Map<String, Forecaster> all = new LinkedHashMap<>();
+    all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
+    all.put("repetition", LastSeason.of(model));
+    return new Members(all);
+  }
+
+  /** For each series, the forecast of each member. */
+  List<Map<String, double[]>> forecast(List<Series> pasts) {
+    List<Map<String, double[]>> all = new ArrayList<>();
+    pasts.forEach(past -> all.add(new LinkedHashMap<>()));
+    byName.forEach(
+        (name, member) -> {
+          List<double[]> forecasts = member.forecast(pasts);
+          for (int i = 0; i < forecasts.size(); i++) {
+            all.get(i).put(name, forecasts.get(i));
+          }
+        });
+    return all;
+  }
+
+  /** The weighted mean; never below zero if the past never was. */
+  static double[] mean(Series past, Map<String, double[]> forecasts, Map<String, Double> weights) {
+    double[] mean = new double[forecasts.values().iterator().next().length];
+    double total = forecasts.keySet().stream().mapToDouble(n -> weights.getOrDefault(n, 0.0)).sum();
+    forecasts.forEach(
+        (name, forecast) -> {
+          double share =
+              total > 0 ? weights.getOrDefault(name, 0.0) / total : 1.0 / forecasts.size();
+          Arrays.setAll(mean, ahead -> mean[ahead] + share * forecast[ahead]);
+        });
+    double floor = floor(past);
+    return DoubleStream.of(mean).map(value -> Math.max(floor, value)).toArray();
+  }
+
+  static double floor(Series past) {
+    return past.known().allMatch(value -> value >= 0) ? 0 : Double.NEGATIVE_INFINITY;
+  }
+}

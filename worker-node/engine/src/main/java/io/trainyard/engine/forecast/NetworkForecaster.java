@@ -1,0 +1,30 @@
+package io.trainyard.engine.forecast;
+
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.data.forecast.PastFeatures;
+import io.trainyard.data.forecast.Series;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The network that has learned from all series, with its trees if it has any.
+ *
+ * @param network gives the answers for the features of some steps
+ */
+record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, float[][]> network)
+    implements Forecaster {
+
+  @Override
+  public List<double[]> forecast(List<Series> pasts) {
+    PastFeatures features = PastFeatures.of(model);
+    return pasts.stream().map(features::past).map(this::forecast).toList();
+  }
+
+  private double[] forecast(PastFeatures.Past past) {
+    float[][] answers =
+        network.apply(IntStream.range(0, model.horizon()).mapToObj(past::features).toList());
+    return Stream.of(answers).mapToDouble(answer -> past.level().value(answer[0])).toArray();
+  }
+}

@@ -1,0 +1,12 @@
+package io.trainyard.engine.kind;
+
+import io.trainyard.engine.model.ModelProvenance;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * What a kind of data needs of a model to answer with it, on a worker or on the master.
+ *
+ * @param network gives the answers for the inputs of some items; for one thread
+ */
+public record ModelInUse(ModelProvenance provenance, Function<List<float[]>, float[][]> network) {}

@@ -1,0 +1,38 @@
+package io.trainyard.engine.kind;
+
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.engine.model.TrainedModel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * For a kind of data whose answers rest on a whole table, and not on one item each. Held-out items
+ * cannot judge its models, so it does that itself. Blocking.
+ */
+public interface WholeTables {
+  /** A model with what its judgement has added. The errors replace those of its test items. */
+  record Judged(TrainedModel model, Assessment assessment, NumberErrors errors) {}
+
+  /** Receives the answers for a table. */
+  interface Answers {
+    /** Called once, before the first answer, with what a person should know about the table. */
+    void begin(List<String> columns, List<String> notes) throws IOException;
+
+    void add(List<String> cells, PredictedNumber answer) throws IOException;
+  }
+
+  /** The step is called between pieces of work; it may throw to stop. */
+  Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step) throws IOException;
+
+  /**
+   * Answers a table; an empty file stands for the data that the model contains.
+   *
+   * @param scratch a folder for temporary files, which the caller deletes
+   */
+  void answer(ModelInUse inUse, DatasetFile table, Path scratch, Answers answers)
+      throws IOException;
+}

@@ -1,0 +1,78 @@
+package io.trainyard.node.master.predict;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.engine.kind.ModelInUse;
+import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.node.service.Predictor.ItemReader;
+import io.trainyard.node.service.Predictor.Items;
+import io.trainyard.node.service.Predictor.PredictionReceiver;
+import io.trainyard.node.service.Predictor.ReadItem;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Hands on the answers of a model that needs a whole table. For one request. */
+final class WholeTableAnswers implements WholeTables.Answers {
+  private final PredictionReceiver receiver;
+  private final boolean strict;
+  private List<String> notes = List.of();
+
+  WholeTableAnswers(PredictionReceiver receiver, boolean strict) {
+    this.receiver = receiver;
+    this.strict = strict;
+  }
+
+  /** Returns the notes about the table. */
+  List<String> answer(WholeTables kind, ModelInUse model, Items items, ItemPreparer preparer)
+      throws IOException {
+    if (items instanceof Items.Table table) {
+      DatasetFile file = new DatasetFile(table.file().path(), table.file().name());
+      kind.answer(model, file, table.scratch(), this);
+      return notes;
+    }
+    Path scratch = Files.createTempDirectory("trainyard-rows");
+    Path rows = scratch.resolve("rows.jsonl");
+    try {
+      write(((Items.Listed) items).reader(), preparer, rows);
+      kind.answer(model, new DatasetFile(rows, "The rows"), scratch, this);
+      return notes;
+    } finally {
+      Files.deleteIfExists(rows);
+      Files.delete(scratch);
+    }
+  }
+
+  /** As JSON Lines, so that they are read like any table. */
+  private static void write(ItemReader reader, ItemPreparer preparer, Path file)
+      throws IOException {
+    try (Writer out = Files.newBufferedWriter(file)) {
+      for (Optional<ReadItem> read = reader.next(); read.isPresent(); read = reader.next()) {
+        Item item = read.get().content();
+        preparer.checkKind(item.getClass());
+        out.write(Json.text(((Item.Row) item).cells()) + "\n");
+      }
+    }
+  }
+
+  @Override
+  public void begin(List<String> columns, List<String> aboutTable) throws IOException {
+    PreparedItem.refuseNotes(strict ? aboutTable : List.of());
+    notes = aboutTable;
+    receiver.begin(columns, 0);
+  }
+
+  @Override
+  public void add(List<String> cells, PredictedNumber answer) throws IOException {
+    String name = String.join(" ", cells);
+    receiver.add(cells, new ItemPrediction(name, List.of(), null, null, answer, null, null, null));
+  }
+}
