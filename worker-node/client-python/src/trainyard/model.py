@@ -57,11 +57,14 @@ class Model:
         """What limits the model and what would help, the most urgent first."""
         return [finding["text"] for finding in self._assessment().get("findings", [])]
 
-    def predict(self, items: predictions.Items, *, strict: bool = False) -> pd.DataFrame:
+    def predict(
+        self, items: predictions.Items | None = None, *, strict: bool = False
+    ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures or texts, as `trainyard predict -o` does.
 
         A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
-        gets no prediction; its `notes` say why.
+        gets no prediction; its `notes` say why. A forecast gives a new frame with its next
+        times: from the end of a newer history, or without items from its own.
         """
         return predictions.predict(self._rest, self._route, items, strict)
 

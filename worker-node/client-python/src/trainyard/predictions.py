@@ -22,9 +22,14 @@ _PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", 
 _PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
-def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
+def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"])
+    other = inputs.get("other", {})
+    if other.get("type") == "forecast":
+        return _forecast(asker, items, other)
+    if items is None:
+        raise TrainyardError("INVALID_REQUEST", "Only a forecast answers without items.")
     if isinstance(items, pd.DataFrame):
         return asker.whole(items) if "series" in inputs else asker.frame(items)
     given = [items] if isinstance(items, str | os.PathLike) else list(items)
@@ -39,6 +44,22 @@ def predict(rest: Rest, route: str, items: Items, strict: bool) -> pd.DataFrame:
     if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
         return asker.table(paths[0])
     return asker.files([file for path in paths for file in _pictures(path)])
+
+
+def _forecast(asker: "_Asker", history: Items | None, preparation: Json) -> pd.DataFrame:
+    if history is None:
+        # An empty table stands for the history that the model contains.
+        with tempfile.TemporaryDirectory() as scratch:
+            (Path(scratch) / "own.csv").touch()
+            forecast = asker.table(Path(scratch) / "own.csv")
+    elif isinstance(history, pd.DataFrame | str | os.PathLike):
+        forecast = asker.whole(history)
+    else:
+        raise TrainyardError("INVALID_REQUEST", "A forecast takes one frame or one table file.")
+    if preparation["step"]["unit"] not in ("YEAR", "NUMBER"):
+        time = preparation["source"]["timeColumn"]
+        forecast[time] = pd.to_datetime(forecast[time])
+    return forecast.iloc[:, :-2]
 
 
 def _has_parts(path: Path) -> bool:

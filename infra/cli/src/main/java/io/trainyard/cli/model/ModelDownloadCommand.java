@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -56,6 +57,7 @@ public final class ModelDownloadCommand extends ClusterCommand {
         .terminal()
         .printSentences(
             json, Map.of("modelId", view.id(), "file", destination.toString()), List.of(text));
+    HistoryNotice.print(context.terminal(), Stream.of(view));
     return ExitCode.OK;
   }
 

@@ -4,9 +4,11 @@ import io.trainyard.cli.ClusterCommand;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.UsageException;
+import io.trainyard.cli.model.HistoryNotice;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
 import java.util.List;
@@ -34,10 +36,10 @@ public final class TokenCreateCommand extends ClusterCommand {
   public Integer call() {
     TokenRequest request = request();
     TrainyardClient client = context.client();
-    boolean labelFree =
-        label != null
-            && client.models().list().models().stream()
-                .noneMatch(model -> model.labels().contains(label));
+    List<ModelView> allowed =
+        client.models().list().models().stream()
+            .filter(model -> label == null || model.labels().contains(label))
+            .toList();
     NewToken created = client.tokens().create(request);
     TerminalOutput terminal = context.terminal();
     terminal.printResult(json, created, List.of(created.secret()));
@@ -48,7 +50,8 @@ public final class TokenCreateCommand extends ClusterCommand {
           "  "
               + client.master().resolve(Route.MODEL_PREDICT.with(label == null ? "MODEL" : label)));
     }
-    if (labelFree) {
+    HistoryNotice.print(terminal, allowed.stream());
+    if (label != null && allowed.isEmpty()) {
       terminal.notice(
           "No model has this label yet. `trainyard model label last "
               + label

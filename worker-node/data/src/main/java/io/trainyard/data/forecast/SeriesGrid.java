@@ -54,11 +54,18 @@ final class SeriesGrid {
     for (int series = 0; series < first.length; series++) {
       // Rows that only give inputs for the future have no last value.
       last[series] = last[series] == Long.MIN_VALUE ? first[series] - 1 : last[series];
-      first[series] = Math.max(first[series], last[series] - most + 1);
+      first[series] = last[series] + 1;
       long ahead = Math.min(most, ForecastPreparation.MAX_HORIZON);
       lastRow[series] = Math.min(lastRow[series], last[series] + ahead);
-      counts[series] = new int[(int) (last[series] - first[series] + 1)];
     }
+    for (int row = 0; row < rows.rows(); row++) {
+      int series = rows.series(row);
+      long index = step.indexOf(rows.time(row));
+      if (index > last[series] - most && !Float.isNaN(rows.value(row))) {
+        first[series] = Math.min(first[series], index);
+      }
+    }
+    Arrays.setAll(counts, series -> new int[(int) (last[series] - first[series] + 1)]);
   }
 
   private void count() {

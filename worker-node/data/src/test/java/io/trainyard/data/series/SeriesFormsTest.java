@@ -224,12 +224,11 @@ class SeriesFormsTest extends SeriesFixture {
         .hasMessageContaining("no recordings of at least 5 steps");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"as=series", "label=sales", "seed=1", "as=table"})
-  void datesAndOneNumberAreAForecast(String option) {
+  @Test
+  void datesAndOneNumberAreNoRecording() {
     String sales = "date,sales\n" + lines(28, t -> "2026-02-%02d,%d".formatted(t + 1, t * t));
 
-    assertThatThrownBy(() -> read(sales, option)).hasMessageContaining("is a forecast");
+    assertThatThrownBy(() -> read(sales, "as=series")).hasMessageContaining("--horizon");
   }
 
   @Test

@@ -1,0 +1,167 @@
+package io.trainyard.data.forecast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ForecastReaderTest extends ForecastFixture {
+  /** Two stores with three items each; the last five days have only a price. */
+  private static String stores() {
+    return lines(
+        "date,store,item,price,visitors,sales",
+        6 * 45,
+        i -> {
+          int day = i % 45;
+          String known = day < 40 ? (i * 7 % 50) + "," + (i * i % 97) : ",";
+          return "%s,%s,%d,%d.5,%s"
+              .formatted(
+                  MONDAY.plusDays(day), i / 135 == 0 ? "north" : "south", i / 45 % 3, i % 4, known);
+        });
+  }
+
+  @Test
+  void findsTheSeriesAndWhatIsKnownInAdvance() throws IOException {
+    ForecastPreparation model = model(stores(), "horizon=5", "label=sales");
+
+    assertThat(model.source().idColumns()).containsExactly("store", "item");
+    assertThat(model.history()).hasSize(6);
+    assertThat(model.source().inputColumns(true)).containsExactly("price");
+    assertThat(model.source().inputColumns(false)).containsExactly("visitors");
+    assertThat(next(model)).isEqualTo("2024-02-10");
+    assertThat(first(model).inputAt(0, first(model).end() + 1)).isEqualTo(1.5f);
+  }
+
+  @Test
+  void theGivenIdColumnDecidesAndItsRowsAreAddedUp() throws IOException {
+    ForecastPreparation model = model(stores(), "horizon=5", "label=sales", "idColumn=store");
+
+    assertThat(model.history())
+        .extracting(one -> one.id().get(0))
+        .containsExactly("north", "south");
+    assertThat(first(model).values()[0]).isEqualTo(45 * 45 % 97 + 90 * 90 % 97);
+  }
+
+  @Test
+  void aTableThatCanBeEitherStaysATableAndGetsAHint() throws IOException {
+    String table =
+        lines("date,store,sales", 120, i -> MONDAY.plusDays(i / 2) + ",s" + i % 2 + "," + i * 1.5);
+
+    try (ParsedDataset dataset = read(table, "label=sales")) {
+      assertThat(dataset.kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
+      assertThat(dataset.arrangement().warnings().get(0).options())
+          .isEqualTo(Map.of("horizon", "14", "label", "sales"));
+    }
+    assertThat(model(table, "horizon=14").source().idColumns()).containsExactly("store");
+  }
+
+  @Test
+  void noLearnedExampleDependsOnAValueFromTheCutoffOn() throws IOException {
+    ParsedDataset usual = read(days(200));
+    long kept = model(usual).cutoff() - first(model(usual)).first();
+    ParsedDataset changed =
+        read(
+            lines("date,sales", 200, i -> MONDAY.plusDays(i) + "," + (i < kept ? 100 + i : 7 * i)));
+
+    assertThat(model(changed).scaling()).isEqualTo(model(usual).scaling());
+    for (Split split : Split.values()) {
+      assertThat(bytes(changed, split).equals(bytes(usual, split)))
+          .as("the examples of %s are equal", split)
+          .isEqualTo(split != Split.TEST);
+    }
+  }
+
+  private static ByteBuffer bytes(ParsedDataset dataset, Split split) throws IOException {
+    IndexedItems items = dataset.training();
+    ByteBuffer all = ByteBuffer.allocate((int) items.items() * (items.itemBytes() + Double.BYTES));
+    for (long index : dataset.arrangement().splits().indices(split).toArray()) {
+      items.read(index, all);
+      all.putDouble(items.labelValues(index)[0]);
+    }
+    return all.flip();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "5", "-3.5", "1e29", "1e-30"})
+  void aConstantSeriesGivesFiniteExamples(String value) throws IOException {
+    String table = lines("date,sales", 30, i -> MONDAY.plusDays(i) + "," + value);
+
+    assertFinite(read(table, "horizon=3"));
+  }
+
+  private static void assertFinite(ParsedDataset dataset) throws IOException {
+    IndexedItems items = dataset.training();
+    for (long index = 0; index < items.items(); index += 7) {
+      ByteBuffer item = ByteBuffer.allocate(items.itemBytes());
+      items.read(index, item);
+      for (item.flip(); item.hasRemaining(); ) {
+        assertThat(Float.isFinite(item.getFloat())).isTrue();
+      }
+      assertThat(Math.abs(items.labelValues(index)[0])).isLessThan(NumberLabel.MAX_VALUE);
+    }
+  }
+
+  @Test
+  void whatCannotBeForecastIsRefusedInASentence() {
+    assertThatThrownBy(() -> read(days(7))).hasMessageContaining("has 7 values");
+    assertThatThrownBy(() -> read(days(20), "horizon=21")).hasMessageContaining("21 steps");
+    assertThatThrownBy(() -> read(days(20), "testShare=0.2")).hasMessageContaining("test share");
+    assertThatThrownBy(() -> read(stores(), "horizon=5")).hasMessageContaining("Choose one");
+    assertThatThrownBy(() -> read(lines("a,b", 20, i -> "x," + i), "horizon=2"))
+        .hasMessageContaining("--time-column");
+  }
+
+  @Test
+  void aHorizonBeyondTheBacktestsIsSaid() throws IOException {
+    assertThat(read(days(30), "horizon=20").warnings())
+        .contains(ImportNote.FORECAST_PARTLY_TESTED.sentence(10, 20));
+  }
+
+  @Test
+  void aStrayDateTakesNoMemory() throws IOException {
+    String minutes =
+        lines(
+            "time,load",
+            100,
+            i -> MONDAY.atStartOfDay().plusMinutes(i).minusYears(i == 0 ? 900 : 0) + "," + i);
+
+    assertThat(first(model(minutes)).length()).isEqualTo(99);
+  }
+
+  @Test
+  void damagedTablesAreReadOrRefusedInASentence() throws IOException {
+    Random random = new Random(3);
+    String whole = stores();
+    int readable = 0;
+    for (int round = 0; round < 60; round++) {
+      StringBuilder text = new StringBuilder(round % 2 == 0 ? whole : days(30));
+      for (int change = random.nextInt(12); change >= 0; change--) {
+        text.setCharAt(
+            12 + random.nextInt(text.length() - 12), "0919-,.\ne ".charAt(random.nextInt(10)));
+      }
+      text.setLength(text.length() - random.nextInt(text.length() / 2));
+      try {
+        assertFinite(read(text.toString(), "horizon=3", "label=sales"));
+        readable++;
+      } catch (TrainyardException refused) {
+        assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_DATASET);
+      }
+    }
+    assertThat(readable).isGreaterThan(20);
+  }
+}
