@@ -21,6 +21,16 @@ def with_index(frame: pd.DataFrame, wanted: Iterable[object]) -> pd.DataFrame:
     return frame.reset_index(levels) if levels else frame
 
 
+def with_times(frame: pd.DataFrame, name: str = "time") -> pd.DataFrame:
+    """For a forecast, an index of dates is the column of times, unless there is another."""
+    if isinstance(frame.index, pd.PeriodIndex):
+        frame = frame.to_timestamp()
+    if not isinstance(frame.index, pd.DatetimeIndex):
+        return with_index(frame, frame.index.names)
+    named = frame.index.name or name
+    return frame if named in frame.columns else frame.rename_axis(named).reset_index()
+
+
 def column_name(column: object) -> str:
     return ".".join(map(str, column)) if isinstance(column, tuple) else str(column)
 

@@ -47,18 +47,21 @@ def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.Dat
 
 
 def _forecast(asker: "_Asker", history: Items | None, preparation: Json) -> pd.DataFrame:
+    time = preparation["source"]["timeColumn"]
     if history is None:
         # An empty table stands for the history that the model contains.
         with tempfile.TemporaryDirectory() as scratch:
             (Path(scratch) / "own.csv").touch()
             forecast = asker.table(Path(scratch) / "own.csv")
-    elif isinstance(history, pd.DataFrame | str | os.PathLike):
+    elif isinstance(history, pd.DataFrame):
+        forecast = asker.whole(frames.with_times(history, time))
+    elif isinstance(history, str | os.PathLike):
         forecast = asker.whole(history)
     else:
         raise TrainyardError("INVALID_REQUEST", "A forecast takes one frame or one table file.")
     if preparation["step"]["unit"] not in ("YEAR", "NUMBER"):
-        time = preparation["source"]["timeColumn"]
         forecast[time] = pd.to_datetime(forecast[time])
+    # Without the two columns of remarks, which are always empty.
     return forecast.iloc[:, :-2]
 
 

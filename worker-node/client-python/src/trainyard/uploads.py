@@ -29,6 +29,8 @@ OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
     """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
     stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
+    if isinstance(data, pd.DataFrame) and ("horizon" in options or _is_one_series(data)):
+        data = frames.with_times(data)
     newest, following = (name, name) if name else _versions(rest, stem)
     upload = _stage(rest, data, newest, options)
     route = path("uploads", upload["id"])
@@ -42,6 +44,10 @@ def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
             raise
     renamed = rest.send("PATCH", route, json={"name": following}).json()
     return _publish(rest, path("uploads", renamed["id"]))
+
+
+def _is_one_series(frame: pd.DataFrame) -> bool:
+    return len(frame.columns) == 1 and isinstance(frame.index, pd.DatetimeIndex | pd.PeriodIndex)
 
 
 def _stem(data: str | os.PathLike[str]) -> str:

@@ -52,6 +52,8 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
           new KindOfRun(
               "recordings", TinyDataset.RECORDINGS, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
+              "forecast", TinyDataset.SALES, train("mlp --epochs 2"), succeeded("MLP", 2)),
+          new KindOfRun(
               "failed",
               TABLE,
               train("mlp --optimizer sgd --learning-rate 10 --weight-decay 1 --batch-size 2"),

@@ -7,6 +7,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -43,6 +44,10 @@ record TinyDataset(String name, Content content, List<String> options) {
   static final TinyDataset RECORDINGS =
       new TinyDataset("tiny-recordings", folder -> RecordingFiles.TS.write(folder, 4), List.of());
 
+  /** 120 days of sales with a weekly pattern. */
+  static final TinyDataset SALES =
+      new TinyDataset("tiny-sales", TinyDataset::writeSales, List.of());
+
   interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;
@@ -78,6 +83,14 @@ record TinyDataset(String name, Content content, List<String> options) {
         .ints(300, 30, 200)
         .forEach(area -> table.append(area + "," + (2000 * area + random.nextInt(9000)) + "\n"));
     return Files.writeString(folder.resolve("prices.csv"), table);
+  }
+
+  private static Path writeSales(Path folder) throws IOException {
+    StringBuilder table = new StringBuilder("date,sales\n");
+    for (int day = 0; day < 120; day++) {
+      table.append(LocalDate.ofEpochDay(20_000L + day) + "," + (day + 20 * (day % 7)) + "\n");
+    }
+    return Files.writeString(folder.resolve("sales.csv"), table);
   }
 
   private static Path writeTexts(Path folder) throws IOException {

@@ -137,17 +137,10 @@ public final class PredictCommand extends JsonLinesCommand {
   }
 
   private void checkOptions() {
-    if (files.isEmpty() && texts.isEmpty() && !isForecast()) {
-      throw new UsageException("Give a FILE|FOLDER with the items, or --text.");
-    }
 
     if (top < 1) {
       throw new UsageException("--top must be at least 1.");
     }
-  }
-
-  private boolean isForecast() {
-    return preparation().filter(Preparation::containsHistory).isPresent();
   }
 
   private Optional<Preparation> preparation() {

@@ -6,6 +6,7 @@ import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
@@ -33,14 +34,18 @@ record TableClassifier(
    */
   int classify(Path table, int top, @Nullable Path output) {
     if (output != null) {
-      save(table, output);
-      return strict ? read(output).unanswered() : 0;
+      boolean remarks = !isForecast();
+      save(remarks ? models.withRemarks() : models, table, output);
+      return strict && remarks ? read(output).unanswered() : 0;
     }
     return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
   }
 
   /** The same without a table: an empty one stands for the history that the model contains. */
   int forecast(int top, @Nullable Path output) {
+    if (!isForecast()) {
+      throw new UsageException("Give a FILE|FOLDER with the items, or --text.");
+    }
     return withTemporaryFile(empty -> classify(empty, top, output));
   }
 
@@ -58,8 +63,14 @@ record TableClassifier(
     }
   }
 
-  private void save(Path table, Path output) {
-    PredictionList summary = download(table, output);
+  /** Its rows are times to come, about which there is nothing to remark. */
+  private boolean isForecast() {
+    Preparation preparation = models.inputs(run).anyPreparation();
+    return preparation != null && preparation.containsHistory();
+  }
+
+  private void save(ModelsClient asked, Path table, Path output) {
+    PredictionList summary = download(asked, table, output);
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("file", output.toString());
     result.put("notes", summary.notes());
@@ -70,7 +81,7 @@ record TableClassifier(
   }
 
   private int printTable(Path table, Path answers) {
-    PredictionList summary = download(table, answers);
+    PredictionList summary = download(models.withRemarks(), table, answers);
     commandOutput.print(commandOutput.style().dim(ModelText.of(summary)));
     AnsweredRows rows = read(answers);
     commandOutput
@@ -91,10 +102,10 @@ record TableClassifier(
     }
   }
 
-  private PredictionList download(Path table, Path target) {
+  private PredictionList download(ModelsClient asked, Path table, Path target) {
     TransferProgressLine line = progress();
     try {
-      return models.withRemarks().predictTable(run, table, target, line);
+      return asked.predictTable(run, table, target, line);
     } finally {
       line.clear();
     }

@@ -6,6 +6,7 @@ import io.trainyard.cli.NewFileCheck;
 import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.TransferProgressLine;
 import io.trainyard.cli.UsageException;
+import io.trainyard.cli.model.HistoryNotice;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.text.QuantityFormat;
@@ -81,6 +82,9 @@ public final class ExportCommand extends ClusterCommand {
                   destination,
                   QuantityFormat.bytes(destination.toFile().length())));
     }
+    HistoryNotice.print(
+        commandOutput,
+        client.models().list().models().stream().filter(one -> index.runs().contains(one.runId())));
     return ExitCode.OK;
   }
 

@@ -103,6 +103,6 @@ public record ForecastPreparation(
 
   @Override
   public Set<String> timeColumns() {
-    return Set.of();
+    return Set.of(source.timeColumn());
   }
 }

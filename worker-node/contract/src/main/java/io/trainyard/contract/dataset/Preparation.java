@@ -73,6 +73,6 @@ public sealed interface Preparation
   /** Those columns of a table of answers that tell best which row is which, the best first. */
   List<String> namingColumns(List<String> answered);
 
-  /** The columns with times that the master adds to a table of answers. */
+  /** The columns with times that the master writes into a table of answers. */
   Set<String> timeColumns();
 }

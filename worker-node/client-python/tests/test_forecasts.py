@@ -1,0 +1,31 @@
+import numpy as np
+import pandas as pd
+import pytest
+
+import trainyard
+
+pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
+
+
+def visitors(days):
+    dates = pd.date_range("2024-01-01", periods=days)
+    noise = np.random.default_rng(1).normal(0, 2, days)
+    return pd.DataFrame({"visitors": 100 + 50 * (dates.dayofweek == 5) + noise}, index=dates)
+
+
+def test_a_frame_of_dates_gives_a_frame_of_the_next_days(cluster):
+    model = cluster.train(visitors(140), horizon=7, dataset="python-visitors", encoder="none")
+
+    own = model.predict()
+    newer = model.predict(visitors(150))
+
+    assert list(own.columns) == ["time", "prediction", "low", "high"]
+    assert list(own.time) == list(visitors(147).index[-7:])
+    assert list(newer.time) == list(visitors(157).index[-7:])
+    assert np.abs(newer.prediction.to_numpy() - visitors(157).visitors[-7:].to_numpy()).max() < 15
+    assert "over the next 7 days" in str(model.estimate)
+
+
+def test_other_models_need_items(prices):
+    with pytest.raises(trainyard.TrainyardError, match="Only a forecast"):
+        prices.predict()
