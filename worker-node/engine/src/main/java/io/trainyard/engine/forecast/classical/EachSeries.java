@@ -5,11 +5,18 @@ import io.trainyard.data.forecast.Series;
 import io.trainyard.data.threads.ComputeThreads;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
-/** What the classical methods share: they get no gaps, and one short season at most. */
+/**
+ * What the classical methods share: they get no gaps, no effects of inputs, and one short season at
+ * most.
+ */
 final class EachSeries {
   /** A longer season, such as 52 weeks, has too many effects to estimate each alone. */
   private static final int LONGEST_SHORT_SEASON = 48;
+
+  /** With the week taken out, a year need not be whole weeks, and holidays keep their dates. */
+  private static final Map<Integer, Integer> YEARS = Map.of(364, 365, 260, 261);
 
   @FunctionalInterface
   interface Method {
@@ -27,15 +34,22 @@ final class EachSeries {
   }
 
   private static double[] forecast(Series past, TimeStep step, int horizon, Method method) {
-    double[] values = past.filled(step.season(past.length()));
+    int season = step.season(past.length() / 2);
+    double[] values = past.filled(season);
     double last = values[values.length - 1];
     double[] next = new double[horizon];
     if (Arrays.stream(values).allMatch(value -> value == last)) {
       Arrays.fill(next, last);
       return next;
     }
-    List<Integer> seasons = step.seasons().stream().filter(s -> 2 * s <= values.length).toList();
-    double[] found = withSeasons(values, seasons, method);
+    List<Integer> seasons =
+        step.seasons().stream()
+            .map(s -> YEARS.getOrDefault(s, s))
+            .filter(s -> 2 * s <= values.length)
+            .toList();
+    double[] found =
+        InputEffects.around(
+            past, values, season, horizon, rest -> withSeasons(rest, seasons, method));
     Arrays.setAll(next, i -> Double.isFinite(found[i]) ? found[i] : last);
     return next;
   }

@@ -13,6 +13,9 @@ import java.util.List;
  * which is steadier than choosing one where several fit about equally well.
  */
 public record ExponentialSmoothing(TimeStep step, int horizon) implements Forecaster {
+  /** The criterion judges one step ahead, and so says less about a whole horizon. */
+  private static final double CAUTION = 4;
+
   @Override
   public List<double[]> forecast(List<Series> pasts) {
     return EachSeries.forecast(pasts, step, horizon, this::forecastOne);
@@ -28,7 +31,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
     double[] sums = new double[horizon];
     double weights = 0;
     for (Fit fit : fits) {
-      double weight = StrictMath.exp((best - fit.criterion()) / 2);
+      double weight = StrictMath.exp((best - fit.criterion()) / 2 / CAUTION);
       if (weight > 0) {
         weights += weight;
         Arrays.setAll(sums, i -> sums[i] + weight * fit.next()[i]);

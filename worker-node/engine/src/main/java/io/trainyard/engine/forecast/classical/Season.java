@@ -115,7 +115,8 @@ final class Season {
     return deviations;
   }
 
-  private static double dot(double[] first, double[] second) {
+  /** Over the length of the first; it skips what is not a number. */
+  static double dot(double[] first, double[] second) {
     double sum = 0;
     for (int i = 0; i < first.length; i++) {
       double product = first[i] * second[i];

@@ -7,11 +7,13 @@ import java.util.Arrays;
  * Hyndman, Koehler, Snyder and Grose (2002).
  */
 final class SmoothingModel {
-  /** So many values give the first level and trend. */
+  /** So many values give the first level. */
   private static final int START = 10;
 
-  private static final double LEAST_DAMPING = 0.8;
-  private static final double MOST_DAMPING = 0.98;
+  private static final double LEAST_DAMPING = 0.9;
+
+  /** As a share of alpha. A trend that follows the last few values overshoots far ahead. */
+  private static final double MOST_BETA = 0.3;
 
   /**
    * @param criterion Akaike's, corrected for few values; lower is better
@@ -39,7 +41,7 @@ final class SmoothingModel {
     int count = Math.min(values.length, Math.max(START, season.length()));
     double[] start = season.removedFrom(Arrays.copyOf(values, count));
     double mean = Arrays.stream(start).average().orElseThrow();
-    firstTrend = trended ? slope(start) : 0;
+    firstTrend = trended ? slope(values) : 0;
     firstLevel = mean - firstTrend * (count + 1) / 2;
     levelStep = Arrays.stream(start).map(value -> Math.abs(value - mean)).sum() / count / 2;
   }
@@ -79,8 +81,8 @@ final class SmoothingModel {
    */
   private double run(double[] at, double[] next) {
     double alpha = share(at[0]);
-    double beta = trended ? alpha * share(at[2]) : 0;
-    double damping = trended ? LEAST_DAMPING + (MOST_DAMPING - LEAST_DAMPING) * share(at[3]) : 0;
+    double beta = trended ? MOST_BETA * alpha * share(at[2]) : 0;
+    double damping = trended ? LEAST_DAMPING + (1 - LEAST_DAMPING) * share(at[3]) : 0;
     double gamma = firstEffects.length > 1 ? (1 - alpha) * share(at[at.length - 1]) : 0;
     double level = firstLevel + at[1] * levelStep;
     double trend = firstTrend;

@@ -40,7 +40,7 @@ class ClassicalForecastersTest {
 
   @Test
   void daysAndWeeksKeepTheirYear() {
-    assertFollowed(DAYS, 4 * 364, 90, i -> 100 + 30 * wave(i, 364) + i % 7, 3, 2);
+    assertFollowed(DAYS, 4 * 365, 90, i -> 100 + 30 * wave(i, 365) + i % 7, 3, 2);
     assertFollowed(WEEKS, 4 * 52, 26, i -> 100 + 30 * wave(i, 52), 3, 3);
   }
 
@@ -50,14 +50,38 @@ class ClassicalForecastersTest {
   }
 
   @Test
-  void smoothingDampsATrendAndThetaHalvesIt() {
+  void smoothingFollowsATrendAndThetaHalvesIt() {
     List<Series> line = List.of(series(40, i -> 10 + 2 * i));
 
     double[] smoothed = new ExponentialSmoothing(YEARS, 10).forecast(line).get(0);
     double[] theta = new Theta(YEARS, 10).forecast(line).get(0);
 
-    assertThat(smoothed[9]).isBetween(104.0, 107.9);
+    assertThat(smoothed[9]).isBetween(104.0, 108.1);
     assertThat(theta[9]).isCloseTo(98, within(0.2));
+  }
+
+  @Test
+  void aPlannedPromotionRaisesItsDayAlone() {
+    float[] planned = series(103, i -> i == 101 || (i < 100 && i % 9 == 4) ? 1 : 0).values();
+    Series sales =
+        series(100, i -> i == 49 ? Double.NaN : 50 + 50 * planned[i] + random.nextGaussian());
+    float[] useless = series(103, i -> i < 100 ? random.nextDouble() : 1e9).values();
+    Series past = new Series(List.of(), 0, sales.values(), List.of(useless, planned));
+
+    for (Forecaster method : both(DAYS, 3)) {
+      assertThat(method.forecast(List.of(past)).get(0))
+          .containsExactly(new double[] {50, 100, 50}, within(3.0));
+    }
+  }
+
+  @Test
+  void bothHeatAndColdCanRaiseAValue() {
+    float[] degrees = series(102, i -> i < 100 ? random.nextInt(41) : 40 * (i - 100)).values();
+    Series power = series(100, i -> Math.pow(degrees[i] - 20, 2) - 100 + random.nextGaussian());
+    Series past = new Series(List.of(), 0, power.values(), List.of(degrees));
+
+    assertThat(new Theta(DAYS, 2).forecast(List.of(past)).get(0))
+        .containsExactly(new double[] {300, 300}, within(5.0));
   }
 
   @Test
