@@ -1,0 +1,61 @@
+"""The forecasts that forecasts.py compares with. Each is made once and kept in a file."""
+
+import functools
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import numpy
+import pandas
+
+from public_series import SEASONS, Split
+
+
+def forecasts(split: Split, folder: Path) -> pandas.DataFrame:
+    """A column for each peer, and a row for each new row."""
+    file = folder / f"{split.key}.csv"
+    if not file.exists():
+        folder.mkdir(parents=True, exist_ok=True)
+        pandas.DataFrame(classical(split) | {"chronos": chronos(split)}).to_csv(file, index=False)
+    peers = pandas.read_csv(file)
+    return peers.assign(statsforecast=(peers.ets + peers.theta) / 2)
+
+
+def histories(split: Split) -> Iterator[tuple[pandas.DataFrame, pandas.DataFrame]]:
+    """The past of each series, with an empty row for each gap, and its new rows."""
+    for name, new in split.new.groupby("series", sort=False):
+        past = split.given[split.given.series == name].drop(columns="series").set_index("time")
+        times = pandas.date_range(past.index[0], new.time.iloc[0], freq=split.source.step)
+        yield past.reindex(times[:-1]).astype(float), new
+
+
+def classical(split: Split) -> dict[str, Any]:
+    from statsforecast.models import AutoETS, AutoTheta
+
+    pasts = [past.value.interpolate().to_numpy() for past, _ in histories(split)]
+    season, horizon = SEASONS[split.source.step], split.source.horizon
+    return {
+        name: numpy.concatenate([model(season).forecast(past, horizon)["mean"] for past in pasts])
+        for name, model in (("ets", AutoETS), ("theta", AutoTheta))
+    }
+
+
+@functools.cache
+def pipeline() -> Any:
+    from chronos import Chronos2Pipeline
+
+    return Chronos2Pipeline.from_pretrained("amazon/chronos-2")
+
+
+def chronos(split: Split) -> Any:
+    """The medians. It gets the known inputs, too."""
+    tasks = [
+        {
+            "target": past.value.to_numpy(),
+            "past_covariates": {name: past[name].to_numpy() for name in split.inputs},
+            "future_covariates": {name: new[name].to_numpy(float) for name in split.inputs},
+        }
+        for past, new in histories(split)
+    ]
+    medians, _ = pipeline().predict_quantiles(tasks, split.source.horizon, quantile_levels=[0.5])
+    return numpy.concatenate([median.numpy().ravel() for median in medians])
