@@ -3,6 +3,8 @@ package io.trainyard.engine.forecast;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.forecast.Series;
+import io.trainyard.engine.forecast.classical.ExponentialSmoothing;
+import io.trainyard.engine.forecast.classical.Theta;
 import io.trainyard.engine.kind.ModelInUse;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +19,8 @@ record Members(Map<String, Forecaster> byName) {
   static Members of(ForecastPreparation model, ModelInUse inUse) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
-    all.put("repetition", LastSeason.of(model));
+    all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
+    all.put("theta", new Theta(model.step(), model.horizon()));
     return new Members(all);
   }
 
