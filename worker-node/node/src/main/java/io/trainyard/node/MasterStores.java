@@ -1,5 +1,6 @@
 package io.trainyard.node;
 
+import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
@@ -165,7 +166,7 @@ final class MasterStores {
     return new PredictionService(
         shared.journal()::registry,
         new StoredModelLoader(shared.blobs()::copyTo),
-        new LoadedEncoder(embedding -> embedding.open(weights()), encoderThread),
+        new LoadedEncoder(embedding -> embedding.open(weights()), encoder -> Chronos.open(encoder, weights()), encoderThread),
         catalog::manifest,
         new StoredTestData(new TestChunks(shared.cache()), shared.blobs().embeddings()),
         mathsThread,

@@ -23,7 +23,7 @@ final class EncoderListCommand extends ClusterCommand {
   public Integer call() {
     EncoderList list = context.client().encoders().list();
     Table table = new Table("ENCODER", "FOR", ">SIZE", "LICENCE", "WEIGHTS");
-    for (EncoderView encoder : list.encoders()) {
+    for (EncoderView encoder : list.all()) {
       table.row(
           encoder.name(),
           lowerCase(encoder.input()),
@@ -33,7 +33,7 @@ final class EncoderListCommand extends ClusterCommand {
     }
     context.terminal().printList(json, list, table, "This cluster knows no encoders.");
     if (!json) {
-      list.encoders().stream()
+      list.all().stream()
           .flatMap(encoder -> Stream.ofNullable(encoder.error()))
           .forEach(error -> context.terminal().printSentence(Words.safe(error)));
     }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.train;
 
+import java.util.Set;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ReasonCode;
@@ -10,6 +11,8 @@ import io.trainyard.contract.run.RunView;
 
 /** Recognises a run that has failed only because the master chose an encoder that it cannot get. */
 final class FailedDownload {
+
+  private static final Set<String> GIVEN = Set.of(ReasonCode.CHOSE_GIVEN_ENCODER.name(), ReasonCode.FORECASTER_GIVEN.name());
 
   private FailedDownload() {}
 
@@ -30,7 +33,7 @@ final class FailedDownload {
 
   private static boolean isEncoderGiven(ModelChoice choice) {
     return choice.codedReasons().stream()
-        .anyMatch(reason -> reason.code().equals(ReasonCode.CHOSE_GIVEN_ENCODER.name()));
+        .anyMatch(reason -> GIVEN.contains(reason.code()));
   }
 
   /** The choice of the next run says why the download has failed. */

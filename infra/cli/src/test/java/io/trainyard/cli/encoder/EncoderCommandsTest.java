@@ -45,12 +45,13 @@ class EncoderCommandsTest {
   void listsSizeLicenceAndState() {
     cluster.on(
         "/api/v1/encoders",
-        new EncoderList(List.of(in(EncoderView.State.DOWNLOADING), in(EncoderView.State.FAILED))));
+        new EncoderList(List.of(in(EncoderView.State.DOWNLOADING), EncoderView.of(Encoder.CHRONOS_2, EncoderView.State.MISSING, 0, null), in(EncoderView.State.FAILED))));
 
     assertThat(cluster.run("encoder", "list")).isZero();
 
     assertThat(cluster.out().replaceAll(" +", " "))
         .contains("resnet18 pictures 46.8 MB " + RESNET.licence() + " downloading, 50 %")
+        .contains("chronos-2 series 478 MB")
         .endsWith("No network.\n");
   }
 

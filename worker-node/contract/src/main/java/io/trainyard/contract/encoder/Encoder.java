@@ -11,14 +11,15 @@ import java.util.stream.Stream;
 
 /**
  * The pretrained networks that turn a picture or a text into an embedding, from which an MLP then
- * learns. Stored models name them by {@link #key}, so neither a key nor its files may ever change.
+ * learns, or that forecast series. Stored models name them by {@link #key}, so neither a key nor its files may ever change.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum Encoder {
   DINOV2_SMALL("dinov2-small", Input.PICTURES, 384, EncoderFiles.DINOV2_SMALL),
   RESNET18("resnet18", Input.PICTURES, 512, EncoderFiles.RESNET18),
   MINILM("minilm", Input.TEXTS, 384, EncoderFiles.MINILM),
-  MULTILINGUAL_MINILM("multilingual-minilm", Input.TEXTS, 384, EncoderFiles.MULTILINGUAL_MINILM);
+  MULTILINGUAL_MINILM("multilingual-minilm", Input.TEXTS, 384, EncoderFiles.MULTILINGUAL_MINILM),
+  CHRONOS_2("chronos-2", Input.SERIES, 0, EncoderFiles.CHRONOS_2);
 
   /** The value of the hyperparameter {@code encoder} for a network that learns from scratch. */
   public static final String NONE = "none";
@@ -26,7 +27,8 @@ public enum Encoder {
   /** What an encoder takes. */
   public enum Input {
     PICTURES,
-    TEXTS
+    TEXTS,
+    SERIES
   }
 
   private final String key;
@@ -64,6 +66,11 @@ public enum Encoder {
     return find(String.valueOf(settings.additional().get(HyperparameterCatalog.ENCODER.key())));
   }
 
+  /** The encoder whose embeddings the network of a run receives. */
+  public static Optional<Encoder> inFrontOf(Hyperparameters settings) {
+    return of(settings).filter(encoder -> !encoder.forecasts());
+  }
+
   /** Its value of the hyperparameter {@code encoder}. */
   public String key() {
     return key;
@@ -73,7 +80,12 @@ public enum Encoder {
     return input;
   }
 
-  /** How many numbers it gives for one picture or text. */
+  /** Whether it forecasts beside the MLP, whose inputs and defaults are then those without it. */
+  public boolean forecasts() {
+    return input == Input.SERIES;
+  }
+
+  /** How many numbers it gives for one picture or text; 0 for series. */
   public int embeddingSize() {
     return embeddingSize;
   }
@@ -86,7 +98,7 @@ public enum Encoder {
   /** The SPDX name of the licence under which its publisher offers it. */
   public String licence() {
     return switch (this) {
-      case DINOV2_SMALL, RESNET18, MINILM, MULTILINGUAL_MINILM -> "Apache-2.0";
+      case DINOV2_SMALL, RESNET18, MINILM, MULTILINGUAL_MINILM, CHRONOS_2 -> "Apache-2.0";
     };
   }
 

@@ -52,5 +52,14 @@ final class EncoderFiles {
               9_081_518,
               "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8"));
 
+  static final List<WeightsFile> CHRONOS_2 =
+      List.of(
+          new WeightsFile(
+              "amazon/chronos-2",
+              "915ec4364a8c2ad819c5cbfaf17fb092943969b0",
+              "model.safetensors",
+              477_930_472,
+              "ddcda3c7508bf2528087723e98a20707cc04b7f370ae275a9fd88078ddba4f42"));
+
   private EncoderFiles() {}
 }

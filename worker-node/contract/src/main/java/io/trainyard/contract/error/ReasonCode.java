@@ -149,6 +149,12 @@ public enum ReasonCode {
    * encoder).
    */
   CHOSE_WITHOUT_WEIGHTS,
+  /** A pretrained model forecasts beside the network (encoder). */
+  FORECASTER_CHOSEN,
+  /** The same, because the user has named it (encoder). */
+  FORECASTER_GIVEN,
+  /** None does, because its weights cannot be had (encoder, why in English). */
+  FORECASTER_MISSING,
   /** How long it takes to encode a dataset for the first time (items, seconds). */
   ENCODING_SECONDS,
   /** The same for a longer time (items, minutes). */
@@ -171,6 +177,8 @@ public enum ReasonCode {
   ENCODER_NEEDS_PICTURES,
   /** The encoder takes texts, and the dataset has none (encoder). */
   ENCODER_NEEDS_TEXTS,
+  /** The encoder forecasts, and the dataset is no forecast (encoder). */
+  ENCODER_NEEDS_SERIES,
   /** The hyperparameter changes pictures, which an encoder sees only once (its key). */
   SETTING_NOT_WITH_ENCODER,
   /** A request is refused, because a hyperparameter has another value than allowed (its key). */

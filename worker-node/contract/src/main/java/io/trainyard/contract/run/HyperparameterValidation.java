@@ -21,7 +21,8 @@ final class HyperparameterValidation {
     }
     Map<String, Object> valid = new TreeMap<>();
     values.forEach(
-        (key, value) -> {
+        (field, value) -> {
+          String key = ForecasterField.key(field);
           if (value != null) {
             valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
           }
@@ -36,7 +37,7 @@ final class HyperparameterValidation {
       @Nullable Map<String, Object> values, Class<? extends Record> request) {
     if (values != null) {
       values.keySet().stream()
-          .filter(key -> find(key).isEmpty())
+          .filter(field -> find(ForecasterField.key(field)).isEmpty())
           .findFirst()
           .ifPresent(
               key -> {

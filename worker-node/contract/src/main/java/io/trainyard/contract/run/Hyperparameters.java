@@ -1,5 +1,6 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.trainyard.contract.dataset.DatasetView;
@@ -25,7 +26,7 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter Map<String, Object> additional) {
+    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ForecasterField.class) Map<String, Object> additional) {
   public static final int MOST_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
   public static final double HIGHEST_LEARNING_RATE = 10;
@@ -81,9 +82,16 @@ public record Hyperparameters(
     return KindDefaults.of(dataset).defaults().apply(model, dataset);
   }
 
-  /** The default hyperparameters of an MLP that learns from this encoder, which they name. */
+  /** The default hyperparameters of an MLP with this encoder, which they name. */
   public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
-    return HeadDefaults.of(encoder, dataset);
+    if (!encoder.forecasts()) {
+      return HeadDefaults.of(encoder, dataset);
+    }
+    Hyperparameters usual = defaultsOf(ModelType.MLP, dataset);
+    Map<String, Object> named =
+        HyperparameterValidation.merged(
+            usual.additional, Map.of(HyperparameterCatalog.ENCODER.key(), encoder.key()));
+    return new Hyperparameters(usual.epochs, usual.batchSize, usual.learningRate, usual.seed, named);
   }
 
   /** A learning rate with which a model safely learns items of a shape. */

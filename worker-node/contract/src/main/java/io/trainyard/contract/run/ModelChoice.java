@@ -36,6 +36,9 @@ public record ModelChoice(String reason, List<CodedReason> codedReasons) {
     if (reason.code().equals(ReasonCode.CHOSE_WITHOUT_WEIGHTS.name())) {
       return values.skip(2);
     }
+    if (reason.code().equals(ReasonCode.FORECASTER_MISSING.name())) {
+      return values;
+    }
     // In place of the fast encoder, the accurate one is only slower.
     return reason.code().equals(ReasonCode.CHOSE_STORED_ENCODER.name())
             && reason.values().indexOf(Encoder.DINOV2_SMALL.key()) != 0

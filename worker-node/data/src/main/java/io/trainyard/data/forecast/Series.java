@@ -63,7 +63,7 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
   }
 
   /** The same with at most so many values. */
-  Series before(long origin, ForecastSource source, int horizon, int context) {
+  public Series before(long origin, ForecastSource source, int horizon, int context) {
     long from = Math.max(first, origin - context);
     List<float[]> cut = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {

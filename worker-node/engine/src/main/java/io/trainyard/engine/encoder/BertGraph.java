@@ -1,7 +1,7 @@
 package io.trainyard.engine.encoder;
 
 import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
-import io.trainyard.engine.encoder.EncoderArchitecture.TextGraph;
+import io.trainyard.engine.encoder.EncoderArchitecture.TokenGraph;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The transformer of the MiniLM encoders. Its embedding has the direction of the mean token. */
 final class BertGraph {
-  private static final TextGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
+  private static final TokenGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
   static final ForTexts MINILM = new ForTexts(6, 256, GRAPH);
   static final ForTexts MULTILINGUAL_MINILM = new ForTexts(12, 128, GRAPH);
 

@@ -11,6 +11,7 @@ sealed interface EncoderArchitecture {
       case RESNET18 -> ResNetGraph.RESNET18;
       case MINILM -> BertGraph.MINILM;
       case MULTILINGUAL_MINILM -> BertGraph.MULTILINGUAL_MINILM;
+      case CHRONOS_2 -> ChronosGraph.CHRONOS_2;
     };
   }
 
@@ -37,15 +38,18 @@ sealed interface EncoderArchitecture {
    *
    * @param maxTokens how many tokens of a text it reads, as its publisher says
    */
-  record ForTexts(int layers, int maxTokens, TextGraph graph) implements EncoderArchitecture {}
+  record ForTexts(int layers, int maxTokens, TokenGraph graph) implements EncoderArchitecture {}
+
+  /** A forecaster. */
+  record ForSeries(TokenGraph graph) implements EncoderArchitecture {}
 
   /** Adds an encoder to the graph of its weights, and returns the embeddings of the pictures. */
   interface PictureGraph {
     String add(SafetensorsFile weights, String normalised, int rows, int columns);
   }
 
-  /** The same for the token ids of texts. */
-  interface TextGraph {
-    String add(SafetensorsFile weights, String ids);
+  /** The same for the tokens of texts or series. */
+  interface TokenGraph {
+    String add(SafetensorsFile weights, String tokens);
   }
 }

@@ -27,6 +27,10 @@ record Backtests(ForecastPreparation model, Members members, Runnable step) {
 
   private static final int AT_ONCE = 32;
 
+  static int mostForecasts(ForecastPreparation model) {
+    return Math.min(MOST_FORECASTS, MOST_ORIGINS * model.history().size());
+  }
+
   /** The oldest first. */
   List<Backtest> run(List<Series> all) {
     List<Series> tested = sample(all);

@@ -1,5 +1,6 @@
 package io.trainyard.engine.forecast;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ForecastPreparation;
@@ -33,7 +34,17 @@ public record ForecastKind(ForecastPreparation forecast)
 
   @Override
   public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
-    return ModelAdvice.of(ModelAdvice.Approach.FROM_SCRATCH, ReasonCode.CHOSE_FOR_FORECAST);
+    return ModelAdvice.of(ModelAdvice.Approach.FROM_SCRATCH, ReasonCode.CHOSE_FOR_FORECAST).beside(Encoder.CHRONOS_2);
+  }
+
+  @Override
+  public boolean offers(Encoder.Input input, ItemShape item) {
+    return input == Encoder.Input.SERIES;
+  }
+
+  @Override
+  public double pretrainedSeconds() {
+    return Backtests.mostForecasts(forecast) * PretrainedForecaster.seconds(forecast);
   }
 
   @Override

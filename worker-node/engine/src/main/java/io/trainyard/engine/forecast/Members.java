@@ -1,5 +1,6 @@
 package io.trainyard.engine.forecast;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.forecast.Series;
@@ -21,6 +22,8 @@ record Members(Map<String, Forecaster> byName) {
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
     all.put("theta", new Theta(model.step(), model.horizon()));
+    Encoder.of(inUse.provenance().hyperparameters())
+        .ifPresent(one -> all.put(one.key(), PretrainedForecaster.of(model, inUse, one)));
     return new Members(all);
   }
 

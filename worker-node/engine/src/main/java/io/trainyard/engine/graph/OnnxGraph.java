@@ -144,9 +144,12 @@ public final class OnnxGraph {
   private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
     TensorShapeProto.Builder dimensions = TensorShapeProto.newBuilder();
     dimensions.addDimBuilder().setDimParam("items");
+    // Lengths of the same name would have to be equal.
+    String free = name;
     for (int length : shape) {
       if (length == ANY_LENGTH) {
-        dimensions.addDimBuilder().setDimParam("length of " + name);
+        free = "length of " + free;
+        dimensions.addDimBuilder().setDimParam(free);
       } else {
         dimensions.addDimBuilder().setDimValue(length);
       }

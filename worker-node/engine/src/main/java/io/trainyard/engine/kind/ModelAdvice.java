@@ -1,5 +1,6 @@
 package io.trainyard.engine.kind;
 
+import java.util.Optional;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ReasonCode;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.List;
 /**
  * How a dataset is learned best, unless the user's settings or the cluster rule it out.
  *
- * @param encoders for {@link Approach#PRETRAINED} the best one and its substitute, otherwise none
+ * @param encoders for {@link Approach#PRETRAINED} the best one and its substitute, otherwise none or a forecaster
  * @param values of the reason; from scratch, the model type is put before them
  */
 public record ModelAdvice(
@@ -24,6 +25,15 @@ public record ModelAdvice(
 
   public static ModelAdvice of(Approach approach, ReasonCode reason, Object... values) {
     return new ModelAdvice(approach, List.of(), reason, List.of(values));
+  }
+
+  /** With a pretrained model that forecasts beside the network. */
+  public ModelAdvice beside(Encoder forecaster) {
+    return new ModelAdvice(approach, List.of(forecaster), reason, values);
+  }
+
+  public Optional<Encoder> forecaster() {
+    return encoders.stream().filter(Encoder::forecasts).findFirst();
   }
 
   public static ModelAdvice pretrained(

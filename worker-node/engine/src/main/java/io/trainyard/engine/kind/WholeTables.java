@@ -25,6 +25,9 @@ public interface WholeTables {
     void add(List<String> cells, PredictedNumber answer) throws IOException;
   }
 
+  /** Roughly how long a pretrained encoder keeps one thread busy in the judgement. */
+  double pretrainedSeconds();
+
   /** The step is called between pieces of work; it may throw to stop. */
   Judged judge(TrainedModel trained, ModelInUse inUse, Runnable step) throws IOException;
 

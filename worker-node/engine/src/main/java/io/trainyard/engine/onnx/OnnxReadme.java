@@ -45,7 +45,7 @@ final class OnnxReadme {
 
   /** What does not depend on the outputs. */
   static Templates templates(ModelProvenance model, @Nullable Double threshold, OnnxInputs inputs) {
-    Optional<Encoder> encoder = Encoder.of(model.hyperparameters());
+    Optional<Encoder> encoder = Encoder.inFrontOf(model.hyperparameters());
     Templates shared =
         Templates.beside(OnnxReadme.class)
             .with("onnxRuntime", ONNX_RUNTIME)

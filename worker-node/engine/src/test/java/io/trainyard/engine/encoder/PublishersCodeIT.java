@@ -1,5 +1,7 @@
 package io.trainyard.engine.encoder;
 
+import static org.assertj.core.api.Assertions.within;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,10 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Holds the embeddings against those of the publishers' Python code, and prints both speeds. */
+/** Holds the encoders against those of the publishers' Python code, and prints both speeds. */
 @Tag("long")
 class PublishersCodeIT {
-  private static final Path SCRIPT = Path.of("../../infra/pytorch-benchmark/embeddings.py");
+  private static final Path SCRIPTS = Path.of("../../infra/pytorch-benchmark");
   private static final WeightsSource WEIGHTS = new PublishedWeights();
 
   @TempDir Path folder;
@@ -78,10 +80,39 @@ class PublishersCodeIT {
         Map.of("texts", texts));
   }
 
+  @Test
+  void seriesGetThePublishersMedians() throws Exception {
+    List<ChronosTokens> groups =
+        List.of(
+            SampleGroups.of(1, 100, 14, 0, 0),
+            SampleGroups.of(2, 100, 14, 0, 0),
+            SampleGroups.of(3, 5, 1, 0, 0),
+            SampleGroups.of(4, 200, 24, 2, 1),
+            SampleGroups.withGaps(SampleGroups.of(5, 150, 20, 1, 1)),
+            SampleGroups.withGaps(SampleGroups.of(6, 1000, 48, 0, 0)),
+            SampleGroups.of(7, 2000, 1000, 0, 0));
+    JsonNode reference = reference("chronos_medians.py", Encoder.CHRONOS_2, Map.of("groups", groups));
+
+    try (Chronos chronos = Chronos.open(Encoder.CHRONOS_2, WEIGHTS)) {
+      List<double[]> own = chronos.forecast(groups);
+      for (int i = 0; i < groups.size(); i++) {
+        double[] theirs =
+            reference.get("medians").get(i).valueStream().mapToDouble(JsonNode::asDouble).toArray();
+        // The series vary by about 10.
+        assertThat(own.get(i)).as("group " + i).containsExactly(theirs, within(1e-3));
+      }
+      long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      groups.forEach(group -> chronos.forecast(List.of(group)));
+      long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+      System.out.printf(
+          "chronos-2: %.2f s, PyTorch %.2f s%n", nanos / 1e9, reference.get("seconds").asDouble());
+    }
+  }
+
   private void compare(
       Encoder encoder, Embedding step, List<ItemContent> items, Map<String, Object> inputs)
       throws Exception {
-    JsonNode reference = reference(encoder, inputs);
+    JsonNode reference = reference("embeddings.py", encoder, inputs);
     try (Embedder embedder = step.open(WEIGHTS)) {
       embedder.embed(items);
       long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
@@ -117,7 +148,7 @@ class PublishersCodeIT {
     return product / Math.sqrt(ownSquares * referenceSquares);
   }
 
-  private JsonNode reference(Encoder encoder, Map<String, Object> inputs) throws Exception {
+  private JsonNode reference(String script, Encoder encoder, Map<String, Object> inputs) throws Exception {
     String python = PublishedWeights.python();
     List<String> files = new ArrayList<>();
     for (WeightsFile file : encoder.files()) {
@@ -129,7 +160,7 @@ class PublishersCodeIT {
     Path answer = folder.resolve("answer.json");
     Path log = folder.resolve("log.txt");
     ProcessBuilder command =
-        new ProcessBuilder(python, SCRIPT.toString(), question.toString(), answer.toString());
+        new ProcessBuilder(python, SCRIPTS.resolve(script).toString(), question.toString(), answer.toString());
     command.environment().putAll(Map.of("HF_HUB_OFFLINE", "1", "TOKENIZERS_PARALLELISM", "false"));
     Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {

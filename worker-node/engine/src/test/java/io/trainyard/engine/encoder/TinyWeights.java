@@ -45,6 +45,9 @@ public final class TinyWeights implements WeightsSource {
     if (file.name().endsWith(".json")) {
       return Files.writeString(path, tokenizer());
     }
+    if (Encoder.CHRONOS_2.files().contains(file)) {
+      return Files.write(path, chronos().bytes());
+    }
     Tensors tensors =
         Encoder.DINOV2_SMALL.files().contains(file)
             ? dinov2()
@@ -91,6 +94,26 @@ public final class TinyWeights implements WeightsSource {
     return tensors;
   }
 
+  private static Tensors chronos() {
+    int width = 128;
+    Tensors tensors = new Tensors();
+    tensors.add("shared.weight", 2, width);
+    tensors.patchBlock("input_patch_embedding.", 48, width);
+    tensors.patchBlock("output_patch_embedding.", width, 336);
+    tensors.add("encoder.final_layer_norm.weight", width);
+    String layer = "encoder.block.0.layer.";
+    for (int i = 0; i < 3; i++) {
+      tensors.add(layer + i + ".layer_norm.weight", width);
+    }
+    for (String part : List.of("q", "k", "v", "o")) {
+      tensors.add(layer + "0.self_attention." + part + ".weight", width, width);
+      tensors.add(layer + "1.self_attention." + part + ".weight", width, width);
+    }
+    tensors.add(layer + "2.mlp.wi.weight", HIDDEN, width);
+    tensors.add(layer + "2.mlp.wo.weight", width, HIDDEN);
+    return tensors;
+  }
+
   private static Tensors resNet() {
     Tensors tensors = new Tensors();
     tensors.convolution("conv1", "bn1", HIDDEN, 3, 7);
@@ -109,6 +132,12 @@ public final class TinyWeights implements WeightsSource {
       for (String part : List.of(inner + "query", inner + "key", inner + "value", "output.dense")) {
         layer(layer + part, WIDTH, WIDTH);
       }
+    }
+
+    void patchBlock(String block, int in, int out) {
+      layer(block + "hidden_layer", HIDDEN, in);
+      layer(block + "output_layer", out, HIDDEN);
+      layer(block + "residual_layer", out, in);
     }
 
     void convolution(String layer, String norm, int out, int in, int side) {

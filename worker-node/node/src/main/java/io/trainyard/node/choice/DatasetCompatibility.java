@@ -53,9 +53,11 @@ public final class DatasetCompatibility {
       return;
     }
     ReasonCode code =
-        encoder.input() == Encoder.Input.PICTURES
-            ? ReasonCode.ENCODER_NEEDS_PICTURES
-            : ReasonCode.ENCODER_NEEDS_TEXTS;
+        switch (encoder.input()) {
+          case PICTURES -> ReasonCode.ENCODER_NEEDS_PICTURES;
+          case TEXTS -> ReasonCode.ENCODER_NEEDS_TEXTS;
+          case SERIES -> ReasonCode.ENCODER_NEEDS_SERIES;
+        };
     List<String> fitting = Stream.of(Encoder.values()).filter(fits).map(Encoder::key).toList();
     throw TrainyardException.ofField(
         ErrorCode.INVALID_HYPERPARAMETER,

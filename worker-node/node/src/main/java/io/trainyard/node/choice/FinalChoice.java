@@ -24,7 +24,7 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     ClusterMeans cluster = settings.cluster();
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
     if (!request.leavesModelOpen()
-        && advice.approach() == ModelAdvice.Approach.PRETRAINED
+        && !advice.encoders().isEmpty()
         && !cluster.isStored(advice.encoders().get(0))) {
       return Optional.empty();
     }
@@ -40,8 +40,8 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     boolean trains =
         !additions.isEmpty()
             && usual.model() == search.run().model()
-            && Encoder.of(usual.hyperparameters())
-                .equals(Encoder.of(search.run().hyperparameters()));
+            && Encoder.inFrontOf(usual.hyperparameters())
+                .equals(Encoder.inFrontOf(search.run().hyperparameters()));
     additions.removeAll(request.common().additional().keySet());
     additions.removeAll(SearchSpace.parse(search.space(), search.run().model()).ranges().keySet());
     SearchFinal full = new SearchFinal(usual, List.copyOf(additions));

@@ -15,7 +15,6 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.FoldLearner;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ record FoldChoice(TrainingData data) {
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given, Hyperparameters effective) {
     boolean fast =
-        data.kind().folds() != ModelKind.Folds.WITH_ENCODER || Encoder.of(effective).isPresent();
+        data.kind().folds() != ModelKind.Folds.WITH_ENCODER || Encoder.inFrontOf(effective).isPresent();
     long items = data.view().trainingItems() + data.view().validationItems();
     if (!fast
         || data.kind().folds() == ModelKind.Folds.NEVER
@@ -71,13 +70,11 @@ record FoldChoice(TrainingData data) {
     Hyperparameters was = chosen.hyperparameters();
     Map<String, Object> additional = new HashMap<>(was.additional());
     additional.put(setting.key(), value);
-    List<CodedReason> reasons = new ArrayList<>(chosen.choice().codedReasons());
-    reasons.add(why);
     return new Recommendation(
         chosen.model(),
         new Hyperparameters(
             was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
-        ModelChoice.of(reasons));
+        chosen.choice()).because(why);
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset or the workers cannot have the run's folds. */

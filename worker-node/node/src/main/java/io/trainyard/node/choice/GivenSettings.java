@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 public record GivenSettings(Map<String, Object> values) {
   static final GivenSettings NONE = new GivenSettings(Map.of());
 
+  /** The key of no hyperparameter: it only tells that the settings are those of trials. */
+  private static final String TRIALS = "trials";
+
   public static GivenSettings of(TaskRequest request) {
     return new GivenSettings(request.additional());
   }
@@ -30,6 +33,7 @@ public record GivenSettings(Map<String, Object> values) {
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     // Trees would be the same in each trial.
     all.putIfAbsent(HyperparameterCatalog.TREES.key(), false);
+    all.put(TRIALS, true);
     request
         .space()
         .forEach(
@@ -43,6 +47,15 @@ public record GivenSettings(Map<String, Object> values) {
     return Stream.of(encoderText().split(","))
         .flatMap(key -> Encoder.find(key.strip()).stream())
         .findFirst();
+  }
+
+  Optional<Encoder> encoderInFront() {
+    return encoder().filter(encoder -> !encoder.forecasts());
+  }
+
+  /** Like trees, a pretrained forecaster would be the same in each trial. */
+  boolean wantsNoForecaster() {
+    return wantsNoEncoder() || values.containsKey(TRIALS);
   }
 
   /** Whether the recipe for tables is given, or among those that a search tries. */

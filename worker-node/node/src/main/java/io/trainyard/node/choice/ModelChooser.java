@@ -22,17 +22,18 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   private static final int ENOUGH_PIXELS = 128;
 
   Recommendation choose(GivenSettings given) {
-    Optional<Encoder> wanted = given.encoder();
+    Optional<Encoder> wanted = given.encoderInFront();
     if (wanted.isPresent()) {
       return withEncoder(
           wanted.get(), CodedReason.of(ReasonCode.CHOSE_GIVEN_ENCODER, wanted.get().key()));
     }
     // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
-    if (given.wantsTabularRecipe() && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE) {
-      return forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given);
-    }
-    return follow(advice, given);
+    Recommendation network =
+        given.wantsTabularRecipe() && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE
+            ? forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given)
+            : follow(advice, given);
+    return new ForecasterChoice(data, cluster).addTo(network, advice.forecaster(), given);
   }
 
   private Recommendation follow(ModelAdvice advice, GivenSettings given) {

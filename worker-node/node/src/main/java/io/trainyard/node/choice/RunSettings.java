@@ -70,7 +70,7 @@ public record RunSettings(ClusterMeans cluster) {
   }
 
   private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
-    return given.encoder().map(data::defaults).orElseGet(() -> data.defaults(model, given));
+    return given.encoderInFront().map(data::defaults).orElseGet(() -> data.defaults(model, given));
   }
 
   private static void checkForMnist(Encoder encoder) {

@@ -1,5 +1,7 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.engine.kind.WholeTables;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
@@ -53,7 +55,14 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
             * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
     double shared = encoding / threads.all() + learning / speedUp(threads, settings.folds());
-    return OTHER_SECONDS + Math.round(shared / OPERATIONS + treeSeconds(settings, threads));
+    return OTHER_SECONDS + Math.round(shared / OPERATIONS + treeSeconds(settings, threads) + pretrainedSeconds(settings) / threads.ofOneComputer());
+  }
+
+  private double pretrainedSeconds(Hyperparameters settings) {
+    return Encoder.of(settings)
+        .flatMap(encoder -> data.kind().wholeTables())
+        .map(WholeTables::pretrainedSeconds)
+        .orElse(0.0);
   }
 
   /** Each fold has two jobs, and its boosted trees take longest. */

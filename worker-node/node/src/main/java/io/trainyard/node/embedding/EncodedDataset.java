@@ -29,7 +29,7 @@ public final class EncodedDataset implements SharedJobs {
   private final ChunkReadRetryPolicy retry;
   private final Map<Split, List<EncodingJob>> splits = new EnumMap<>(Split.class);
   private final Map<String, EncodingJob> byName = new LinkedHashMap<>();
-  private @Nullable BackgroundEmbedder embedder;
+  private @Nullable BackgroundEncoder<Embedder> embedder;
 
   /**
    * @param chunks gives the dataset's own chunks
@@ -98,7 +98,7 @@ public final class EncodedDataset implements SharedJobs {
 
   private Embedder embedder(Runnable step) {
     if (embedder == null) {
-      embedder = BackgroundEmbedder.load(opening);
+      embedder = BackgroundEncoder.load(opening, Embedder::close);
     }
     return embedder.await(step);
   }

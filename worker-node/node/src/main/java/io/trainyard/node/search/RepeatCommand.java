@@ -38,7 +38,7 @@ final class RepeatCommand {
   /** The defaults with an encoder are not those of an MLP, which the settings leave out. */
   private static boolean isNeeded(HyperparameterDefinition<?> known, Hyperparameters settings) {
     boolean ofHead =
-        Encoder.of(settings).isPresent()
+        Encoder.inFrontOf(settings).isPresent()
             && known.defaultOf(ModelType.MLP).isPresent()
             && known.group() != HyperparameterDefinition.Group.AUGMENTATION;
     // Recordings get a schedule and folds, also with a model type; a single network has to be

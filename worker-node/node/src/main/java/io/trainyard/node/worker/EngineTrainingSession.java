@@ -257,7 +257,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       throws IOException {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     RunResult result =
-        new ModelSaver(resources.blobs()::putVerified, curve)
+        new ModelSaver(resources.blobs()::putVerified, curve, resources.weights())
             .save(attemptSpec, submitted, job, finished, loadSeconds, control);
     return new SessionOutcome.Finished(result);
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
-record ModelAssessor(ValidationCurve curve) {
+record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
@@ -38,9 +39,11 @@ record ModelAssessor(ValidationCurve curve) {
       throws IOException {
     Optional<WholeTables> own = model.provenance().kind().wholeTables();
     if (own.isPresent()) {
-      ModelInUse inUse = new ModelInUse(model.provenance(), model::predictNumbers);
-      WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
-      return new Assessed(judged.model(), Optional.of(judged.assessment()), judged.errors());
+      try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
+        ModelInUse inUse = new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
+        WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
+        return new Assessed(judged.model(), Optional.of(judged.assessment()), judged.errors());
+      }
     }
     TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
     return new Assessed(

@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
@@ -28,9 +29,9 @@ final class ModelSaver {
   private final VerifiedBlobs blobs;
   private final ModelAssessor assessor;
 
-  ModelSaver(VerifiedBlobs blobs, ValidationCurve curve) {
+  ModelSaver(VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights) {
     this.blobs = blobs;
-    this.assessor = new ModelAssessor(curve);
+    this.assessor = new ModelAssessor(curve, weights);
   }
 
   /** Stores a blob and checks what has been stored. */

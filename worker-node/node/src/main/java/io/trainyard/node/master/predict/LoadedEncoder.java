@@ -1,5 +1,8 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.engine.encoder.SeriesModel;
+import io.trainyard.engine.encoder.ChronosTokens;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.Embedder;
@@ -14,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the embeddings for predictions. At most one encoder is in memory, outside the heap, and
+ * Computes the embeddings and pretrained forecasts for predictions. At most one encoder is in memory, outside the heap, and
  * only while it is in use. Requests take turns on its thread, so a long one delays a short one by
  * one turn. Blocking; thread-safe.
  */
@@ -24,7 +27,11 @@ public final class LoadedEncoder {
   /** Makes a turn last about a second. */
   private static final int TURNS_PER_JOB = 4;
 
+  /** Of one thread, in about as long. */
+  private static final int FORECASTS_PER_TURN = 4;
+
   private final Opener opener;
+  private final SeriesOpener seriesOpener;
   private final ScheduledExecutorService thread;
   private @Nullable Loaded loaded;
   private @Nullable Future<?> idleRelease;
@@ -35,13 +42,36 @@ public final class LoadedEncoder {
     Embedder open(Embedding embedding) throws IOException;
   }
 
-  private record Loaded(Embedding embedding, Embedder embedder) {}
+  /** Loads a pretrained forecaster. */
+  @FunctionalInterface
+  public interface SeriesOpener {
+    SeriesModel open(Encoder encoder) throws IOException;
+  }
+
+  private sealed interface Loaded {
+    void close();
+  }
+
+  private record ForItems(Embedding embedding, Embedder embedder) implements Loaded {
+    @Override
+    public void close() {
+      embedder.close();
+    }
+  }
+
+  private record ForSeries(Encoder encoder, SeriesModel model) implements Loaded {
+    @Override
+    public void close() {
+      model.close();
+    }
+  }
 
   /**
    * @param thread a single one, which does nothing else
    */
-  public LoadedEncoder(Opener opener, ScheduledExecutorService thread) {
+  public LoadedEncoder(Opener opener, SeriesOpener seriesOpener, ScheduledExecutorService thread) {
     this.opener = opener;
+    this.seriesOpener = seriesOpener;
     this.thread = thread;
   }
 
@@ -57,15 +87,42 @@ public final class LoadedEncoder {
 
   private float[][] takeTurn(Embedding embedding, List<ItemContent> items) throws IOException {
     int ofOneThread = Math.max(1, embedding.itemsPerJob() / TURNS_PER_JOB);
-    if (loaded == null || !loaded.embedding().equals(embedding)) {
+    ForItems ready = loaded instanceof ForItems last && last.embedding().equals(embedding) ? last : null;
+    if (ready == null) {
       release();
-      loaded = new Loaded(embedding, opener.open(embedding));
+      ready = new ForItems(embedding, opener.open(embedding));
+      loaded = ready;
       // Two requests with different encoders would otherwise do little but load them.
       ofOneThread = embedding.itemsPerJob();
     }
     int count = ofOneThread * ComputeThreads.shared().allowed();
     try {
-      return loaded.embedder().embed(items.subList(0, Math.min(count, items.size())));
+      return ready.embedder().embed(items.subList(0, Math.min(count, items.size())));
+    } finally {
+      releaseWhenIdle();
+    }
+  }
+
+  List<double[]> forecast(Encoder encoder, List<ChronosTokens> groups) {
+    List<double[]> done = new ArrayList<>();
+    while (done.size() < groups.size()) {
+      List<ChronosTokens> rest = groups.subList(done.size(), groups.size());
+      done.addAll(PredictionThread.call(thread, () -> takeTurn(encoder, rest), this::release));
+    }
+    return done;
+  }
+
+  private List<double[]> takeTurn(Encoder encoder, List<ChronosTokens> groups) throws IOException {
+    int count = FORECASTS_PER_TURN * ComputeThreads.shared().allowed();
+    ForSeries ready = loaded instanceof ForSeries last && last.encoder() == encoder ? last : null;
+    if (ready == null) {
+      release();
+      ready = new ForSeries(encoder, seriesOpener.open(encoder));
+      loaded = ready;
+      count *= TURNS_PER_JOB;
+    }
+    try {
+      return ready.model().forecast(groups.subList(0, Math.min(count, groups.size())));
     } finally {
       releaseWhenIdle();
     }
@@ -82,7 +139,7 @@ public final class LoadedEncoder {
     Loaded last = loaded;
     loaded = null;
     if (last != null) {
-      last.embedder().close();
+      last.close();
     }
   }
 }

@@ -153,7 +153,7 @@ public final class PredictionService implements Predictor {
     Optional<WholeTables> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
       ModelInUse inUse =
-          new ModelInUse(open.provenance(), inputs -> networks.classify(open, inputs));
+          networks.inUse(open);
       List<String> notes =
           new WholeTableAnswers(receiver, strict).answer(whole.get(), inUse, items, preparer);
       return open.toList(List.of(), notes, millisecondsSince(start));

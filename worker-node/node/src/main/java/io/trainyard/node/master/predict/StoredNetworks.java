@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -82,6 +83,11 @@ final class StoredNetworks {
         .embedding()
         .map(embedding -> encoder.embed(embedding, items))
         .orElseGet(() -> items.stream().map(ItemContent::numbers).toList());
+  }
+
+  /** The model with its network, and with the pretrained forecaster if it has one. */
+  ModelInUse inUse(OpenModel model) {
+    return new ModelInUse(model.provenance(), inputs -> classify(model, inputs), encoder::forecast);
   }
 
   /** The model's answer for the numbers that the network receives. */

@@ -1,5 +1,8 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.engine.encoder.ChronosTokens;
+import io.trainyard.engine.encoder.SeriesModel;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
@@ -15,13 +18,29 @@ final class FakeEncoder {
   final List<Integer> batches = new CopyOnWriteArrayList<>();
   final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, task -> NamedThreads.daemon("encoder", task));
-  final LoadedEncoder loaded = new LoadedEncoder(this::open, thread);
+  final LoadedEncoder loaded = new LoadedEncoder(this::open, this::openForSeries, thread);
   volatile Runnable duringBatch = () -> {};
 
   static float[] embedding(Embedding embedding, float number) {
     float[] numbers = new float[embedding.size()];
     Arrays.fill(numbers, number);
     return numbers;
+  }
+
+  /** Its forecast repeats the first value. */
+  private SeriesModel openForSeries(Encoder encoder) {
+    events.add("open " + encoder.key());
+    return new SeriesModel() {
+      @Override
+      public List<double[]> forecast(List<ChronosTokens> groups) {
+        return groups.stream().map(group -> new double[] {group.members().get(0)[0]}).toList();
+      }
+
+      @Override
+      public void close() {
+        events.add("close " + encoder.key());
+      }
+    };
   }
 
   private Embedder open(Embedding embedding) {

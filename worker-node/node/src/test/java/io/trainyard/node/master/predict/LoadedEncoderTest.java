@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.engine.encoder.ChronosTokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,6 +44,24 @@ class LoadedEncoderTest {
     fake.thread.getQueue().forEach(Runnable::run);
 
     assertThat(fake.events).containsExactly("open 384", "close 384");
+  }
+
+  @Test
+  void aForecasterStaysUntilItIsIdle() {
+    List<ChronosTokens> constants =
+        IntStream.range(0, 999)
+            .mapToObj(i -> new ChronosTokens(List.of(new float[] {i}), 1, 1))
+            .toList();
+
+    fake.loaded.embed(ACCURATE, items(1));
+    fake.loaded.forecast(Encoder.CHRONOS_2, constants.subList(0, 1));
+    List<double[]> forecasts = fake.loaded.forecast(Encoder.CHRONOS_2, constants);
+    fake.thread.getQueue().forEach(Runnable::run);
+
+    assertThat(fake.events).containsExactly("open 384", "close 384", "open chronos-2", "close chronos-2");
+    assertThat(forecasts)
+        .extracting(forecast -> (int) forecast[0])
+        .isEqualTo(IntStream.range(0, 999).boxed().toList());
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.trainyard.node.embedding;
 
+import java.util.function.Consumer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.node.messaging.NamedThreads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -14,20 +14,23 @@ import java.util.concurrent.TimeoutException;
  * Loads an encoder on a thread of its own. That can take long, because the weights may have to be
  * copied first, and the training thread must be able to stop meanwhile.
  */
-final class BackgroundEmbedder implements AutoCloseable {
+public final class BackgroundEncoder<T> implements AutoCloseable {
   private static final long STEP_MILLIS = 200;
 
-  private final CompletableFuture<Embedder> loaded = new CompletableFuture<>();
+  private final CompletableFuture<T> loaded = new CompletableFuture<>();
+  private final Consumer<T> free;
 
-  private BackgroundEmbedder() {}
-
-  static BackgroundEmbedder load(Callable<Embedder> opening) {
-    BackgroundEmbedder embedder = new BackgroundEmbedder();
-    NamedThreads.daemon("encoder-load", () -> embedder.open(opening)).start();
-    return embedder;
+  private BackgroundEncoder(Consumer<T> free) {
+    this.free = free;
   }
 
-  private void open(Callable<Embedder> opening) {
+  public static <T> BackgroundEncoder<T> load(Callable<T> opening, Consumer<T> free) {
+    BackgroundEncoder<T> encoder = new BackgroundEncoder<>(free);
+    NamedThreads.daemon("encoder-load", () -> encoder.open(opening)).start();
+    return encoder;
+  }
+
+  private void open(Callable<T> opening) {
     try {
       loaded.complete(opening.call());
     } catch (Exception | Error e) {
@@ -40,7 +43,7 @@ final class BackgroundEmbedder implements AutoCloseable {
    *
    * @param step called meanwhile; throws to stop waiting
    */
-  Embedder await(Runnable step) {
+  public T await(Runnable step) {
     while (true) {
       try {
         return loaded.get(STEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -63,6 +66,6 @@ final class BackgroundEmbedder implements AutoCloseable {
   /** Frees the encoder, or has it freed as soon as it is loaded. */
   @Override
   public void close() {
-    var unused = loaded.thenAccept(Embedder::close);
+    var unused = loaded.thenAccept(free);
   }
 }

@@ -15,12 +15,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class BackgroundEmbedderTest {
+class BackgroundEncoderTest {
   @Test
   void stopsWaitingForASlowLoadAndFreesTheEncoderWhenItArrives() {
     CompletableFuture<Embedder> slow = new CompletableFuture<>();
     AtomicBoolean closed = new AtomicBoolean();
-    try (BackgroundEmbedder loading = BackgroundEmbedder.load(slow::get)) {
+    try (BackgroundEncoder<Embedder> loading = BackgroundEncoder.load(slow::get, Embedder::close)) {
       assertThatThrownBy(
               () ->
                   loading.await(
@@ -48,11 +48,11 @@ class BackgroundEmbedderTest {
 
   @Test
   void noErrorLeavesTheTrainingThreadWaiting() {
-    BackgroundEmbedder loading =
-        BackgroundEmbedder.load(
+    BackgroundEncoder<Embedder> loading =
+        BackgroundEncoder.load(
             () -> {
               throw new InternalError("a mapped file was cut off");
-            });
+            }, Embedder::close);
     AtomicInteger steps = new AtomicInteger();
 
     assertThatThrownBy(
@@ -62,11 +62,11 @@ class BackgroundEmbedderTest {
 
   @Test
   void aMissingNativeLibraryIsAFailureThatCountsTowardsTheRetryLimit() {
-    BackgroundEmbedder loading =
-        BackgroundEmbedder.load(
+    BackgroundEncoder<Embedder> loading =
+        BackgroundEncoder.load(
             () -> {
               throw new UnsatisfiedLinkError("no onnxruntime");
-            });
+            }, Embedder::close);
 
     assertThatThrownBy(() -> loading.await(() -> {}))
         .isInstanceOfSatisfying(

@@ -1,0 +1,47 @@
+package io.trainyard.contract.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderList;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.codec.Json;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Version 0.2.0 refuses an encoder or an input that it does not know, but no unknown field. */
+class ForecasterFieldTest {
+  private static Hyperparameters with(String encoder) {
+    return new Hyperparameters(1, 2, 0.1, 3, Map.of("encoder", encoder, "trees", true));
+  }
+
+  @Test
+  void onlyAnEncoderOfSeriesHasAFieldOfItsOwn() {
+    assertThat(Json.text(with("minilm"))).endsWith("3,\"encoder\":\"minilm\",\"trees\":true}");
+    assertThat(Json.text(with("chronos-2")))
+        .endsWith("3,\"forecaster\":\"chronos-2\",\"trees\":true}");
+  }
+
+  @Test
+  void itIsReadAsTheEncoderAlsoInARequest() {
+    byte[] json = Json.bytes(with("chronos-2"));
+
+    assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with("chronos-2"));
+    assertThat(Json.read(json, TaskRequest.class).additional()).containsEntry("encoder", "chronos-2");
+  }
+
+  @Test
+  void theListOfEncodersKeepsItApart() {
+    EncoderList list =
+        new EncoderList(
+            Stream.of(Encoder.values())
+                .map(one -> EncoderView.of(one, EncoderView.State.MISSING, 0, null))
+                .toList());
+
+    assertThat(Json.text(list.encoders())).contains("TEXTS").doesNotContain("SERIES");
+    assertThat(Json.read(Json.bytes(list), EncoderList.class).all()).hasSameSizeAs(Encoder.values());
+    assertThat(Json.read(Json.bytes(Map.of("encoders", list.encoders())), EncoderList.class).all())
+        .isEqualTo(list.encoders());
+  }
+}
