@@ -1,5 +1,7 @@
 package io.trainyard.desktop.chart;
 
+import java.util.stream.DoubleStream;
+import java.util.DoubleSummaryStatistics;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -44,6 +46,15 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     boolean logarithmic = from > 0 && to / from >= LOGARITHMIC_FACTOR;
     ItemAxis bare = new ItemAxis(title, new AxisRange(from, to), logarithmic, List.of());
     return bare.withTicks(ItemAxisTicks.of(bare, distinct), format);
+  }
+
+  /** A linear axis without a title that holds these finite values, with round ticks. */
+  static ItemAxis around(DoubleStream values, DoubleFunction<String> format) {
+    DoubleSummaryStatistics all = values.summaryStatistics();
+    AxisRange range =
+        all.getCount() == 0 ? new AxisRange(0, 1) : new AxisRange(all.getMin(), all.getMax());
+    List<Double> ticks = range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range);
+    return new ItemAxis("", range, false, List.of()).withTicks(ticks, format);
   }
 
   /** An axis for words; the value of an item is the index of its word. */

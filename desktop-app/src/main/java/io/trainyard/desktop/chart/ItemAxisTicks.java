@@ -75,7 +75,7 @@ final class ItemAxisTicks {
     return ticks;
   }
 
-  private static List<Double> multiples(AxisRange range) {
+  static List<Double> multiples(AxisRange range) {
     BigDecimal step = roundStep(range.width() / INTERVALS);
     long first = (long) Math.floor(range.from() / step.doubleValue());
     long last = (long) Math.ceil(range.to() / step.doubleValue());

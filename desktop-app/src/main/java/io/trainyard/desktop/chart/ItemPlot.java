@@ -1,5 +1,8 @@
 package io.trainyard.desktop.chart;
 
+import org.jfree.chart.ui.Layer;
+import org.jfree.chart.annotations.XYPolygonAnnotation;
+import java.util.stream.DoubleStream;
 import io.trainyard.desktop.chart.ItemAxis.Tick;
 import java.awt.BasicStroke;
 import java.awt.geom.Ellipse2D;
@@ -110,6 +113,21 @@ final class ItemPlot {
     }
     plot.setDataset(all);
     chart.setNotify(true);
+  }
+
+  /** Fills areas behind the marks. Call it before {@link #show}. */
+  void fill(List<Mark> areas) {
+    chart.setNotify(false);
+    renderer.removeAnnotations();
+    for (Mark area : areas) {
+      double[] outline =
+          area.points().stream()
+              .flatMapToDouble(point -> DoubleStream.of(point.getX(), point.getY()))
+              .toArray();
+      renderer.addAnnotation(
+          new XYPolygonAnnotation(outline, null, null, ChartTheme.awt(area.colour())),
+          Layer.BACKGROUND);
+    }
   }
 
   void resize(double width, double height) {

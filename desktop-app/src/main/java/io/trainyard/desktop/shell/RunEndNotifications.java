@@ -24,7 +24,7 @@ import java.util.Optional;
 final class RunEndNotifications {
   private static final String TOPIC = "ended runs";
   private static final List<String> ENDS =
-      List.of("succeeded", "guessing", "stopped_early", "failed", "cancelled");
+      List.of("succeeded", "guessing", "repeating", "stopped_early", "failed", "cancelled");
 
   private final PageContext context;
   private final Translations texts;

@@ -57,7 +57,7 @@ final class RunEndNotifier implements AutoCloseable {
   /** The last word of the keys that say how a run has ended. Guessing is no success. */
   static String ending(RunView run) {
     return EstimateTexts.isNearChance(run)
-        ? "guessing"
+        ? (EstimateTexts.isForecast(run) ? "repeating" : "guessing")
         : DisplayedState.of(run).name().toLowerCase(Locale.ROOT);
   }
 

@@ -25,6 +25,15 @@ public record EstimateTexts(Translations texts) {
     return of(run).filter(estimate -> !estimate.beatsBaseline()).isPresent();
   }
 
+  /** Whether a model is a forecast, and so contains the history of its series. */
+  public static boolean isForecast(@Nullable Estimate estimate) {
+    return estimate != null && estimate.span() != null;
+  }
+
+  public static boolean isForecast(RunView run) {
+    return isForecast(of(run).orElse(null));
+  }
+
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
     return verdict().expectation(estimate);
@@ -52,7 +61,8 @@ public record EstimateTexts(Translations texts) {
 
   /** "guessing: 20 %". */
   public String guessing(Estimate estimate) {
-    return texts.get("run.figure.guessing", rounded(estimate, estimate.rounded().baseline()));
+    String key = isForecast(estimate) ? "run.figure.repeating" : "run.figure.guessing";
+ return texts.get(key, rounded(estimate, estimate.rounded().baseline()));
   }
 
   private String rounded(Estimate estimate, BigDecimal figure) {

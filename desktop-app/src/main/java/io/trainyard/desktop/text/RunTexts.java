@@ -71,7 +71,7 @@ public final class RunTexts {
   /** The state, or the step by which the run prepares its training. */
   public String state(RunView run) {
     if (EstimateTexts.isNearChance(run)) {
-      return texts.get("state.nearChance");
+      return texts.get(EstimateTexts.isForecast(run) ? "state.nearRepeating" : "state.nearChance");
     }
     return PreparationProgress.of(run)
         .map(now -> texts.get("state." + now.step().name().toLowerCase(Locale.ROOT)))

@@ -1,30 +1,78 @@
 package io.trainyard.desktop.kind.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
-import io.trainyard.desktop.kind.recording.RecordingItems;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
+import org.kordamp.ikonli.material2.Material2MZ;
+import java.io.UncheckedIOException;
 
-/** A forecast takes a table with a newer history. */
+/** A forecast goes on from its own history, or from a table with a newer one. */
 public record ForecastItems(ForecastPreparation forecast) implements ModelItems {
+  /** An empty table, for which a forecast goes on from its own history. Blocks. */
+  public static Path ownHistory() {
+    try {
+      Path empty = Files.createTempFile("trainyard-history", ".csv");
+      empty.toFile().deleteOnExit();
+      return empty;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Override
   public String hintKey() {
-    return "models.takes.row";
+    return "models.takes.forecast";
+  }
+
+  @Override
+  public Optional<String> labelName() {
+    return Optional.of(forecast.source().label());
+  }
+
+  /** Each model has its own weights, but those of one table take the same newer rows. */
+  @Override
+  public boolean sameAs(ModelItems other) {
+    return other instanceof ForecastItems items && items.forecast.source().equals(forecast.source());
   }
 
   @Override
   public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
-    return new RecordingItems().newInput(context, files, questions);
+    Translations texts = context.texts();
+    String columns =
+        String.join(", ", forecast.namingColumns(List.of())) + ", " + forecast.source().label();
+    Node hint =
+        new EmptyStatePanel(
+            Material2MZ.SHOW_CHART,
+            texts.get("models.forecast.drop"),
+            texts.get("models.forecast.hint", columns));
+    Button own =
+        Buttons.of(texts.get("models.forecast.own"), () -> files.open().accept(List.of()));
+    own.setId("own-history");
+    Node card = new TitledCard(texts.get("models.forecast.title"), hint, new FlowPane(8, 8, own, files.file()));
+    card.getStyleClass().add("drawing-card");
+    return () -> card;
   }
 
   @Override
   public GivenFiles recognise(List<Path> given) {
-    return given.size() == 1 ? new GivenFiles.Whole(given.get(0)) : new GivenFiles.Unfit();
+    return given.size() > 1
+        ? new GivenFiles.Unfit()
+        : new GivenFiles.Whole(given.isEmpty() ? ownHistory() : given.get(0));
   }
 }

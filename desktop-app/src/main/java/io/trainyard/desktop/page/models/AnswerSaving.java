@@ -11,9 +11,9 @@ import javafx.scene.Node;
 import javafx.stage.FileChooser;
 
 /** Saves answers as a CSV file where the user wants it. Use it on the JavaFX thread. */
-record AnswerSaving(PageContext context) {
+public record AnswerSaving(PageContext context) {
   /** Writes the file, on a background thread. */
-  interface Content {
+  public interface Content {
     void writeTo(Path destination) throws IOException;
   }
 
@@ -24,13 +24,26 @@ record AnswerSaving(PageContext context) {
    */
   void save(Node owner, Path source, Content content) {
     Translations texts = context.texts();
-    FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
+ FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
     Path folder = source.toAbsolutePath().getParent();
     if (folder != null && Files.isDirectory(folder)) {
       chooser.setInitialDirectory(folder.toFile());
     }
     String name = String.valueOf(source.getFileName()).replaceFirst("\\.[^.]*$", "");
     chooser.setInitialFileName(texts.get("models.file.name", name));
+    save(owner, chooser, content);
+  }
+
+  /** The same for a forecast from a model's own history. */
+  public void saveForecast(Node owner, String model, Content content) {
+    Translations texts = context.texts();
+    FileChooser chooser = FileChoosers.file(texts.get("result.forecast.save"));
+    String safe = model.replaceAll("[^\\p{L}\\p{N}._-]+", "-");
+    chooser.setInitialFileName(texts.get("models.forecast.name", safe));
+    save(owner, chooser, content);
+  }
+
+  private void save(Node owner, FileChooser chooser, Content content) {
     File destination = chooser.showSaveDialog(owner.getScene().getWindow());
     if (destination != null) {
       context.run(
@@ -39,7 +52,7 @@ record AnswerSaving(PageContext context) {
             content.writeTo(destination.toPath());
             return destination;
           },
-          saved -> context.succeeded(texts.get("models.file.saved"), saved.toString()));
+          saved -> context.succeeded(context.texts().get("models.file.saved"), saved.toString()));
     }
   }
 }

@@ -31,6 +31,13 @@ final class AnsweredRowsView extends TextTable<List<String>> {
             .labelName()
             .map(name -> texts.get("models.file.answerFor", name))
             .orElse(texts.get("result.item.answer"));
+    Runnable ownColumns =
+        () -> IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
+        .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
+    // Series and time say what a forecast is about.
+    if (model.containsHistory()) {
+      ownColumns.run();
+    }
     if (model.predictsNumber()) {
       addColumn(title, row -> amount(row.get(answer)), "strong");
       addColumn(
@@ -46,8 +53,9 @@ final class AnsweredRowsView extends TextTable<List<String>> {
               row.get(mark).equals(Remarks.cell(true)) ? texts.get("models.unfamiliar.short") : "",
           "warning-text");
     }
-    IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
-        .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
+    if (!model.containsHistory()) {
+      ownColumns.run();
+    }
     if (table.first().stream().anyMatch(row -> !row.get(mark + 1).isEmpty())) {
       addColumn(
           texts.get("models.file.notes"), row -> new ImportNoteTexts(texts).of(row.get(mark + 1)));

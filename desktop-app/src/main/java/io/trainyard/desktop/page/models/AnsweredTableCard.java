@@ -50,6 +50,7 @@ final class AnsweredTableCard {
   private final TitledCard card;
   private @Nullable RunningTask task;
   private @Nullable Path answers;
+ private boolean ownHistory;
 
   AnsweredTableCard(PageContext context, ModelApi api, Runnable close) {
     this.context = context;
@@ -73,7 +74,8 @@ final class AnsweredTableCard {
 
   /** Says that these files are being answered. */
   void reset(ModelRow model, List<Path> files) {
-    card.note()
+ ownHistory = files.isEmpty();
+ card.note()
         .setText(
             files.size() == 1 ? files.get(0).getFileName() + " · " + model.name() : model.name());
     summary.setText(texts.get(model.encoder() == null ? "models.asking" : "models.askingEncoder"));
@@ -95,7 +97,7 @@ final class AnsweredTableCard {
             BackgroundTask.of(
                     texts.get("models.sorting", model.name()),
                     progress -> answer(model, file, progress))
-                .onSuccess((AnsweredTable table) -> show(table, details, file))
+                .onSuccess((AnsweredTable table) -> show(table, model, details, file))
                 .onFailure(failure -> showProblem(FailureMessage.of(texts, failure).happened())));
     task = started;
     // The status bar can cancel it, too.
@@ -118,7 +120,7 @@ final class AnsweredTableCard {
     return AnsweredTable.read(answers, api.predictFile(model.runId(), file, answers, sent));
   }
 
-  private void show(AnsweredTable table, ModelDetails details, Path source) {
+  private void show(AnsweredTable table, ModelRow model, ModelDetails details, Path source) {
     answers = table.file();
     summary.setText(summary(table));
     List<String> sentences =
@@ -134,10 +136,12 @@ final class AnsweredTableCard {
     rows.show(table, details);
     rows.setVisible(true);
     save.setDisable(false);
+    AnswerSaving saving = new AnswerSaving(context);
+    AnswerSaving.Content content = destination -> copy(table.file(), destination);
     save.setOnAction(
-        event ->
-            new AnswerSaving(context)
-                .save(card, source, destination -> copy(table.file(), destination)));
+        ownHistory
+            ? event -> saving.saveForecast(card, model.name(), content)
+            : event -> saving.save(card, source, content));
   }
 
   private static boolean countsUnfamiliarItems(String sentence) {

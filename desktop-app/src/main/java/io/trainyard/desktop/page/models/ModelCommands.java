@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.desktop.shell.UserNotifications;
+import java.nio.file.Path;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.desktop.control.ConfirmationDialogs;
@@ -67,6 +69,10 @@ final class ModelCommands {
   }
 
   void download(ModelRow row, ModelFormat format) {
+    if (row.isForecast() && format == ModelFormat.ONNX) {
+      ForecastNotices.refuseOnnx(context);
+      return;
+    }
     FileChooser chooser = FileChoosers.file(texts.get("models.downloadThis", row.name()));
     chooser.setInitialFileName(format.fileName(row.kind(), row.name()));
     File file = chooser.showSaveDialog(window.get());
@@ -76,9 +82,17 @@ final class ModelCommands {
           format,
           file.toPath(),
           texts.get("models.downloadThis", row.name()),
-          done ->
-              context.succeeded(
-                  texts.get("models.downloaded"), texts.get(format.savedKey(), done)));
+          done -> downloaded(row, format, done));
+    }
+  }
+
+  void downloaded(ModelRow row, ModelFormat format, Path file) {
+    String title = texts.get("models.downloaded");
+    if (row.isForecast()) {
+      String text = file + "\n" + ForecastNotices.containsHistory(texts);
+      context.notifications().show(UserNotifications.Kind.WARNING, title, text);
+    } else {
+      context.succeeded(title, texts.get(format.savedKey(), file));
     }
   }
 

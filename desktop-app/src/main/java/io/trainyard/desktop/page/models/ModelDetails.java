@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -27,6 +28,11 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
 
   boolean predictsNumber() {
     return inputs != null && NumberLabel.of(inputs.anyPreparation()) != null;
+  }
+
+  boolean containsHistory() {
+    Preparation preparation = inputs == null ? null : inputs.anyPreparation();
+    return preparation != null && preparation.containsHistory();
   }
 
   /** Whether one item can be given to both models. */

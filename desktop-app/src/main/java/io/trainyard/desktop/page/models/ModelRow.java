@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.encoder.Encoder;
@@ -59,6 +60,10 @@ record ModelRow(
 
   boolean learning() {
     return modelId == null;
+  }
+
+  boolean isForecast() {
+    return EstimateTexts.isForecast(estimate);
   }
 
   /** What models are ranked by: the estimate if they share its items, or else the test score. */

@@ -186,7 +186,7 @@ public final class ModelsPage extends TitledPage {
     PredictTokensView.open(
         context,
         window(),
-        viewModel.rows().stream().flatMap(row -> row.labels().stream()).sorted().toList());
+        List.copyOf(viewModel.rows()));
   }
 
   private Window window() {

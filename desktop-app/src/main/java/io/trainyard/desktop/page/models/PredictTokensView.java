@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.models;
 
+import org.jspecify.annotations.Nullable;
+import javafx.beans.binding.Bindings;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.token.NewToken;
@@ -60,13 +62,12 @@ final class PredictTokensView extends VBox {
   /**
    * Creates the view and loads the tokens.
    *
-   * @param labels the model labels to which a token can be limited
+   * @param models those that a token may ask; it can be limited to one of their labels
    * @param confirmed asks the user whether to revoke a token
    */
   PredictTokensView(
       PageContext context,
-      PredictTokenApi api,
-      List<String> labels,
+      PredictTokenApi api, List<ModelRow> models,
       Predicate<TokenView> confirmed) {
     this.context = context;
     this.texts = context.texts();
@@ -83,14 +84,15 @@ final class PredictTokensView extends VBox {
     getChildren()
         .addAll(
             LabelFactory.wrapped(texts.get("models.token.hint"), "muted"),
-            form(labels),
-            problem,
+            form(models.stream().flatMap(row -> row.labels().stream()).sorted().toList()),
+ historyWarning(models),
+ problem,
             scroll);
     reload();
   }
 
   /** Opens the view in a dialog. */
-  static void open(PageContext context, Window owner, List<String> labels) {
+  static void open(PageContext context, Window owner, List<ModelRow> models) {
     Translations texts = context.texts();
     Dialog<ButtonType> dialog = new Dialog<>();
     dialog.initOwner(owner);
@@ -99,7 +101,7 @@ final class PredictTokensView extends VBox {
     DialogPane pane = dialog.getDialogPane();
     PredictTokenApi api = PredictTokenApi.of(context.connection()::client);
     pane.setContent(
-        new PredictTokensView(context, api, labels, token -> confirm(texts, pane, token)));
+        new PredictTokensView(context, api, models, token -> confirm(texts, pane, token)));
     pane.getButtonTypes()
         .add(new ButtonType(texts.get("models.token.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
     dialog.show();
@@ -134,6 +136,21 @@ final class PredictTokensView extends VBox {
     return form;
   }
 
+  /** Shown while the token could ask a forecast. */
+  private Node historyWarning(List<ModelRow> models) {
+    Node warning = ForecastNotices.historyWarning(texts, false);
+    warning.visibleProperty().bind(
+        Bindings.createBooleanBinding(
+            () -> models.stream().filter(ModelRow::isForecast).anyMatch(row -> label() == null || row.labels().contains(label())),
+            scope.getSelectionModel().selectedIndexProperty(), scope.valueProperty()));
+    return warning;
+  }
+
+  /** Null for all models. */
+  private @Nullable String label() {
+    return scope.getSelectionModel().getSelectedIndex() > 0 ? scope.getValue() : null;
+  }
+
   private void create() {
     String given = name.getText().strip();
     if (given.isEmpty() || given.length() > TokenRequest.MAX_NAME_LENGTH) {
@@ -144,7 +161,7 @@ final class PredictTokensView extends VBox {
           "");
       return;
     }
-    String label = scope.getSelectionModel().getSelectedIndex() > 0 ? scope.getValue() : null;
+    String label = label();
     create.setDisable(true);
     ErrorMark.show(name, problem, Optional.empty(), "");
     call(progress -> created(new TokenRequest(given, label)), this::show)

@@ -35,7 +35,10 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
   private ItemInput input = Region::new;
-  private List<Path> files = List.of();
+  
+/** Null while no files are answered. */
+  private @Nullable List<Path> files;
+
   private boolean filesWait;
 
   /** Creates the pane without a model. */
@@ -74,7 +77,7 @@ public final class TryPane extends HBox implements AutoCloseable {
         ModelRow.of(run, context.connection().snapshot().get().datasets()).stream().toList());
   }
 
-  /** Answers files and folders, as soon as the model has said what it takes. */
+  /** Answers files and folders, as soon as the model has said what it takes. Without any, a forecast goes on from its own history. */
   public void open(List<Path> given) {
     files = List.copyOf(given);
     filesWait = true;
@@ -113,9 +116,9 @@ public final class TryPane extends HBox implements AutoCloseable {
   private void answerFiles(PredictionViewModel model) {
     filesWait = false;
     ModelDetails details = model.details().get().orElseThrow();
-    if (files.size() == 1 && input.canShow(files.get(0))) {
+    if (files != null && files.size() == 1 && input.canShow(files.get(0))) {
       showItem(files.get(0));
-    } else if (!files.isEmpty()) {
+    } else if (files != null && (!files.isEmpty() || details.containsHistory())) {
       fileAnswers.start(model.row().get(), details, files);
       arrange();
     }
@@ -127,8 +130,8 @@ public final class TryPane extends HBox implements AutoCloseable {
   }
 
   private void closeFiles() {
-    files = List.of();
-    fileAnswers.stop();
+    files = null;
+ fileAnswers.stop();
     arrange();
   }
 
@@ -138,7 +141,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     if (inputs.isPresent()) {
       ModelDetails now = inputs.get();
       if (shownInputs == null || !shownInputs.takesSameInputs(now)) {
-        files = filesWait ? files : List.of();
+        files = filesWait ? files : null;
         input.stop();
         input = now.items().newInput(context, new FileButtons(texts, this::open), tried);
       } else {

@@ -1,5 +1,8 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.forecast.ForecastChart;
+import java.util.List;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -26,6 +29,7 @@ final class AssessmentCard {
   private final CardTabs choice = new CardTabs();
   private final PanelCard card = new PanelCard(choice);
   private final Map<Tab, ToggleButton> tabs = new EnumMap<>(Tab.class);
+  private final ForecastView forecast;
   private final NumberErrorsView errors;
   private final ClassFiguresView classes;
   private final RankedItemsView mistakes;
@@ -35,8 +39,10 @@ final class AssessmentCard {
   private final ConfusionView confusion;
 
   private enum Tab {
-    ERRORS,
-    CLASSES,
+    FORECAST,
+ BACKTESTS,
+ ERRORS,
+ CLASSES,
     MISTAKES,
     COLUMNS,
     DOUBTFUL,
@@ -47,7 +53,8 @@ final class AssessmentCard {
   AssessmentCard(ResultViewModel viewModel, PageContext context) {
     this.viewModel = viewModel;
     this.texts = context.texts();
-    this.errors = new NumberErrorsView(texts, context.activeTheme());
+    this.forecast = new ForecastView(context);
+ this.errors = new NumberErrorsView(texts, context.activeTheme());
     this.classes = new ClassFiguresView(texts);
     this.mistakes = new RankedItemsView(viewModel, texts, "mistakes");
     this.columns = new ImportanceView(texts);
@@ -66,7 +73,9 @@ final class AssessmentCard {
 
   private Node content(Tab tab) {
     return switch (tab) {
-      case ERRORS -> errors;
+      case FORECAST -> forecast.drawing(ForecastSketch::ofForecast);
+ case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
+ case ERRORS -> errors;
       case CLASSES -> classes.node();
       case MISTAKES -> mistakes.node();
       case COLUMNS -> columns.node();
@@ -90,13 +99,14 @@ final class AssessmentCard {
 
   private void showOnly(Node message) {
     tabs.values().forEach(tab -> CardTabs.offer(tab, false));
-    card.body(message);
+    card.tools().body(message);
   }
 
   /** Shows an assessment from its first tab on. */
   void show(RunView run, Assessment assessment) {
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
-    Estimate estimate = assessment.estimate();
+    showForecasts(run, assessment.forecasts());
+ Estimate estimate = assessment.estimate();
     if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
       errors.show(assessment.points(), estimate);
     }
@@ -113,6 +123,14 @@ final class AssessmentCard {
         .filter(tab -> button(tab).isVisible())
         .findFirst()
         .ifPresent(this::select);
+  }
+
+  private void showForecasts(RunView run, List<ForecastChart> charts) {
+    offer(Tab.BACKTESTS, charts.stream().anyMatch(chart -> !chart.backtests().isEmpty()));
+    if (offer(Tab.FORECAST, !charts.isEmpty())) {
+      forecast.show(run, charts);
+      card.tools(forecast.tools());
+    }
   }
 
   private void showClasses(RunView run, Assessment assessment) {

@@ -71,9 +71,9 @@ final class VerdictCard extends VBox {
     String evidence =
         words.baseline(estimate)
             + " "
-            + texts.sentences().get("verdict.measured", estimate.items());
-    return estimate.beatsBaseline()
-        ? new VBox(
+            + words.verdict().measured(estimate);
+    // A finding says if a forecast is no better than its baseline.
+ return estimate.beatsBaseline() || estimate.span() != null ? new VBox(
             2,
             LabelFactory.wrapped(expectation, "big-title"),
             LabelFactory.wrapped(evidence, "muted"))

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.desktop.page.models.ForecastNotices;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
@@ -36,6 +38,11 @@ record RunFiles(
   }
 
   void saveModel() {
+    RunView shown = viewModel.run().get();
+    if (shown != null && EstimateTexts.isForecast(shown)) {
+      ForecastNotices.refuseOnnx(context);
+      return;
+    }
     save(
         "-onnx",
         "zip",

@@ -69,7 +69,8 @@ final class RunCommandExecutor {
           dialogs.export(
               over,
               texts.get("runs.exportTitle", runs.size(), RunTexts.name(first)),
-              withDatasets -> files.export(runs, withDatasets, over));
+              runs,
+ withDatasets -> files.export(runs, withDatasets, over));
     }
   }
 

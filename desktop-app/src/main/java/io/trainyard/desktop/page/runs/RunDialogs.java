@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.page.models.ForecastNotices;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -58,14 +60,15 @@ final class RunDialogs {
   }
 
   /** Asks whether to include the datasets. */
-  void export(@Nullable Window over, String title, Consumer<Boolean> then) {
-    CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+  void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
+ boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
+ CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
     Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
     dialog
         .getDialogPane()
         .setContent(
             new VBox(
-                12, LabelFactory.wrapped(texts.get("runs.exportText"), "muted"), withDatasets));
+                12, LabelFactory.wrapped(texts.get("runs.exportText"), "muted"), ForecastNotices.historyWarning(texts, forecasts), withDatasets));
     dialog.setResultConverter(button -> button);
     dialog
         .resultProperty()

@@ -22,7 +22,11 @@ record LearningSection(ReportContent content) {
         .line("validation", Ink.FIRST, validation);
   }
 
+  /** A forecast has none: the error of its network alone is not that of the verdict. */
   @Nullable Plot scores() {
+    if (content.isForecast()) {
+      return null;
+    }
     if (content.isNumber()) {
       return plot("Error", "Mean absolute error", curve(Metric.Epoch::validationError));
     }

@@ -1,5 +1,7 @@
 package io.trainyard.node.report;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.trainyard.contract.codec.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Plot {
   private static final int LEFT = 72;
   private static final int TOP = 10;
-  private static final int WIDTH = 320;
+  private static final int USUAL_WIDTH = 320;
+  private static final int RIGHT = 28;
   private static final int HEIGHT = 240;
 
   record Point(double x, double y) {}
@@ -20,6 +23,7 @@ final class Plot {
   enum Ink {
     FIRST,
     SECOND,
+    PAST,
     GUIDE;
 
     String style() {
@@ -36,12 +40,25 @@ final class Plot {
    */
   record Mark(String name, Ink ink, @Nullable Integer radius, List<Position> positions) {}
 
+  /** An area behind the marks. */
+  record Area(List<Position> positions) {}
+
   final String caption;
+  final List<Area> areas = new ArrayList<>();
   final List<Mark> marks = new ArrayList<>();
   private final Axis across;
   private final Axis up;
+  private final int width;
+  private final List<Tick> ticksAcross = new ArrayList<>();
 
   Plot(String caption, Axis across, Axis up) {
+    this(caption, across, up, USUAL_WIDTH);
+    IntStream.rangeClosed(0, across.steps()).forEach(i -> tick(across.tick(i), across.label(i)));
+  }
+
+  /** A plot whose horizontal axis has only the ticks that it is given. */
+  Plot(String caption, Axis across, Axis up, int width) {
+    this.width = width;
     this.caption = caption;
     this.across = across;
     this.up = up;
@@ -63,10 +80,32 @@ final class Plot {
     return this;
   }
 
-  List<Tick> ticksAcross() {
-    return IntStream.rangeClosed(0, across.steps())
-        .mapToObj(i -> new Tick(x(across.tick(i)), across.label(i)))
-        .toList();
+  void area(List<Point> outline) {
+    areas.add(new Area(positions(outline)));
+  }
+
+  void tick(double value, String label) {
+    ticksAcross.add(new Tick(x(value), label));
+  }
+
+  boolean hasAreas() {
+    return !areas.isEmpty();
+  }
+
+  /** One mark of each name, a line if there is one. */
+  List<Mark> legend() {
+    Map<String, Mark> named = new LinkedHashMap<>();
+    marks.forEach(
+        mark -> named.merge(mark.name(), mark, (one, next) -> one.radius() == null ? one : next));
+    return List.copyOf(named.values());
+  }
+
+  int outerWidth() {
+    return LEFT + width + RIGHT;
+  }
+
+  int middle() {
+    return LEFT + width / 2;
   }
 
   List<Tick> ticksUp() {
@@ -83,7 +122,7 @@ final class Plot {
   }
 
   private String x(double value) {
-    return Words.number(LEFT + WIDTH * across.share(value), 4);
+    return Words.number(LEFT + width * across.share(value), 4);
   }
 
   private String y(double value) {

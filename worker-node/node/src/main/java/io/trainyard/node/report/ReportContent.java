@@ -1,5 +1,6 @@
 package io.trainyard.node.report;
 
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -34,6 +35,11 @@ record ReportContent(
 
   boolean isNumber() {
     return result().testErrors() != null;
+  }
+
+  boolean isForecast() {
+    Estimate estimate = assessment.estimate();
+    return estimate != null && estimate.span() != null;
   }
 
   /** 1 for a single network. */

@@ -30,11 +30,15 @@ record ReportPage(ReportContent content, String version) {
   }
 
   boolean showsItems() {
-    return mistakes() != null || doubtful() != null;
+    return mistakes() != null || doubtful() != null || !content.assessment().forecasts().isEmpty();
   }
 
   VerdictSection verdict() {
     return new VerdictSection(content);
+  }
+
+  @Nullable ForecastSection forecasts() {
+    return ForecastSection.of(content);
   }
 
   SetupSection setup() {

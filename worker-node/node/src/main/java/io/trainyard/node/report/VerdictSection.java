@@ -1,5 +1,6 @@
 package io.trainyard.node.report;
 
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
@@ -19,11 +20,12 @@ record VerdictSection(ReportContent content) {
 
   record Score(Estimate estimate) {
     String measured() {
-      return Sentences.PLAIN.get("verdict.measured", Words.amount((double) estimate.items()));
+      return VerdictSentences.PLAIN.measured(estimate);
     }
 
+    /** A forecast has a finding instead. */
     @Nullable String nearChance() {
-      return estimate.beatsBaseline() ? null : Sentences.PLAIN.get("verdict.nearChance");
+ return estimate.beatsBaseline() || estimate.span() != null ? null : Sentences.PLAIN.get("verdict.nearChance");
     }
 
     List<Bar> bars() {
@@ -39,7 +41,7 @@ record VerdictSection(ReportContent content) {
               estimate.low(),
               estimate.high()),
           Bar.of(
-              Sentences.PLAIN.get("verdict.guessing"),
+              VerdictSentences.PLAIN.baselineName(estimate),
               text(rounded.baseline()),
               true,
               end,

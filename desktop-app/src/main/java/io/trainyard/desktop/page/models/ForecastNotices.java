@@ -1,0 +1,35 @@
+package io.trainyard.desktop.page.models;
+
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.text.Translations;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/** What users must know before a forecast leaves the cluster. Use it on the JavaFX thread. */
+public final class ForecastNotices {
+  private ForecastNotices() {}
+
+  public static String containsHistory(Translations texts) {
+    return texts.sentences().get("model.containsHistory");
+  }
+
+  /** That sentence as a warning, which takes no space while it is invisible. */
+  public static Node historyWarning(Translations texts, boolean visible) {
+    Node box = new VBox(LabelFactory.wrapped(containsHistory(texts), "note-text"));
+    box.getStyleClass().addAll("note-box", "warning", "history-warning");
+    box.setVisible(visible);
+    box.managedProperty().bind(box.visibleProperty());
+    return box;
+  }
+
+  /** Gives the reason of the master, before the user has chosen a file in vain. */
+  public static void refuseOnnx(PageContext context) {
+    Translations texts = context.texts();
+    String why = texts.sentences().get("reason.FORECAST_WITHOUT_ONNX");
+    context
+        .notifications()
+        .show(UserNotifications.Kind.WARNING, texts.get("models.forecast.noOnnx"), why);
+  }
+}
