@@ -2,6 +2,9 @@ package io.trainyard.desktop.chart;
 
 import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.ItemPlot.Mark;
+import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
@@ -9,18 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.desktop.chart.ItemAxis.Tick;
-import io.trainyard.desktop.chart.ItemPlot.Mark;
-import io.trainyard.desktop.chart.ReadingBox.Reading;
-import javafx.scene.shape.Line;
 import javafx.scene.paint.Color;
-import javafx.geometry.Insets;
+import javafx.scene.shape.Line;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A series with forecasts and their ranges. The pointer or the arrow keys show the values of one
@@ -88,7 +88,9 @@ public final class ForecastPlot extends Region {
       ForecastSketch in, ItemAxis up, List<List<ForecastSketch.Point>> lines, Color colour) {
     Function<ForecastSketch.Point, Point2D> placed =
         point -> new Point2D(place(in, point.time()), up.position(point.value()));
-    return lines.stream().map(line -> new Mark(line.stream().map(placed).toList(), colour)).toList();
+    return lines.stream()
+        .map(line -> new Mark(line.stream().map(placed).toList(), colour))
+        .toList();
   }
 
   private static double place(ForecastSketch in, double at) {

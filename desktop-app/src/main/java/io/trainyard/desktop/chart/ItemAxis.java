@@ -1,10 +1,10 @@
 package io.trainyard.desktop.chart;
 
-import java.util.stream.DoubleStream;
-import java.util.DoubleSummaryStatistics;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,7 +53,8 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     DoubleSummaryStatistics all = values.summaryStatistics();
     AxisRange range =
         all.getCount() == 0 ? new AxisRange(0, 1) : new AxisRange(all.getMin(), all.getMax());
-    List<Double> ticks = range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range);
+    List<Double> ticks =
+        range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range);
     return new ItemAxis("", range, false, List.of()).withTicks(ticks, format);
   }
 

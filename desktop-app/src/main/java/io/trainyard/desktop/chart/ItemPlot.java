@@ -1,20 +1,20 @@
 package io.trainyard.desktop.chart;
 
-import org.jfree.chart.ui.Layer;
-import org.jfree.chart.annotations.XYPolygonAnnotation;
-import java.util.stream.DoubleStream;
 import io.trainyard.desktop.chart.ItemAxis.Tick;
 import java.awt.BasicStroke;
 import java.awt.geom.Ellipse2D;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
 import javafx.scene.paint.Color;
 import org.jfree.chart.JFreeChart;
+import org.jfree.chart.annotations.XYPolygonAnnotation;
 import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.fx.ChartCanvas;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;

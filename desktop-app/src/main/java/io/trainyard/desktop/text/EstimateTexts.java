@@ -62,7 +62,7 @@ public record EstimateTexts(Translations texts) {
   /** "guessing: 20 %". */
   public String guessing(Estimate estimate) {
     String key = isForecast(estimate) ? "run.figure.repeating" : "run.figure.guessing";
- return texts.get(key, rounded(estimate, estimate.rounded().baseline()));
+    return texts.get(key, rounded(estimate, estimate.rounded().baseline()));
   }
 
   private String rounded(Estimate estimate, BigDecimal figure) {

@@ -1,6 +1,5 @@
 package io.trainyard.node;
 
-import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
@@ -9,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.audit.Auditor;
 import io.trainyard.node.config.NodeConfig;
@@ -166,7 +166,10 @@ final class MasterStores {
     return new PredictionService(
         shared.journal()::registry,
         new StoredModelLoader(shared.blobs()::copyTo),
-        new LoadedEncoder(embedding -> embedding.open(weights()), encoder -> Chronos.open(encoder, weights()), encoderThread),
+        new LoadedEncoder(
+            embedding -> embedding.open(weights()),
+            encoder -> Chronos.open(encoder, weights()),
+            encoderThread),
         catalog::manifest,
         new StoredTestData(new TestChunks(shared.cache()), shared.blobs().embeddings()),
         mathsThread,

@@ -12,6 +12,7 @@ import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 import org.kordamp.ikonli.material2.Material2MZ;
-import java.io.UncheckedIOException;
 
 /** A forecast goes on from its own history, or from a table with a newer one. */
 public record ForecastItems(ForecastPreparation forecast) implements ModelItems {
@@ -48,7 +48,8 @@ public record ForecastItems(ForecastPreparation forecast) implements ModelItems 
   /** Each model has its own weights, but those of one table take the same newer rows. */
   @Override
   public boolean sameAs(ModelItems other) {
-    return other instanceof ForecastItems items && items.forecast.source().equals(forecast.source());
+    return other instanceof ForecastItems items
+        && items.forecast.source().equals(forecast.source());
   }
 
   @Override
@@ -61,10 +62,11 @@ public record ForecastItems(ForecastPreparation forecast) implements ModelItems 
             Material2MZ.SHOW_CHART,
             texts.get("models.forecast.drop"),
             texts.get("models.forecast.hint", columns));
-    Button own =
-        Buttons.of(texts.get("models.forecast.own"), () -> files.open().accept(List.of()));
+    Button own = Buttons.of(texts.get("models.forecast.own"), () -> files.open().accept(List.of()));
     own.setId("own-history");
-    Node card = new TitledCard(texts.get("models.forecast.title"), hint, new FlowPane(8, 8, own, files.file()));
+    Node card =
+        new TitledCard(
+            texts.get("models.forecast.title"), hint, new FlowPane(8, 8, own, files.file()));
     card.getStyleClass().add("drawing-card");
     return () -> card;
   }

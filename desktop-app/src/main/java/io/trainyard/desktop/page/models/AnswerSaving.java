@@ -24,7 +24,7 @@ public record AnswerSaving(PageContext context) {
    */
   void save(Node owner, Path source, Content content) {
     Translations texts = context.texts();
- FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
+    FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
     Path folder = source.toAbsolutePath().getParent();
     if (folder != null && Files.isDirectory(folder)) {
       chooser.setInitialDirectory(folder.toFile());

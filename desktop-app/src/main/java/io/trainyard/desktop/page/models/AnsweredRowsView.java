@@ -32,8 +32,9 @@ final class AnsweredRowsView extends TextTable<List<String>> {
             .map(name -> texts.get("models.file.answerFor", name))
             .orElse(texts.get("result.item.answer"));
     Runnable ownColumns =
-        () -> IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
-        .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
+        () ->
+            IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
+                .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
     // Series and time say what a forecast is about.
     if (model.containsHistory()) {
       ownColumns.run();

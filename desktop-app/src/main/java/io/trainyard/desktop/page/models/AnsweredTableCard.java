@@ -50,7 +50,7 @@ final class AnsweredTableCard {
   private final TitledCard card;
   private @Nullable RunningTask task;
   private @Nullable Path answers;
- private boolean ownHistory;
+  private boolean ownHistory;
 
   AnsweredTableCard(PageContext context, ModelApi api, Runnable close) {
     this.context = context;
@@ -74,8 +74,8 @@ final class AnsweredTableCard {
 
   /** Says that these files are being answered. */
   void reset(ModelRow model, List<Path> files) {
- ownHistory = files.isEmpty();
- card.note()
+    ownHistory = files.isEmpty();
+    card.note()
         .setText(
             files.size() == 1 ? files.get(0).getFileName() + " · " + model.name() : model.name());
     summary.setText(texts.get(model.encoder() == null ? "models.asking" : "models.askingEncoder"));

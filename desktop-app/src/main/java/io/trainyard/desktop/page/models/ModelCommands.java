@@ -1,14 +1,14 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.desktop.shell.UserNotifications;
-import java.nio.file.Path;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

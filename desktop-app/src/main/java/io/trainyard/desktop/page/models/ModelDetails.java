@@ -1,7 +1,7 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.kind.ModelItems;

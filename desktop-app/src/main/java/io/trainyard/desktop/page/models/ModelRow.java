@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.encoder.Encoder;
@@ -13,6 +12,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;

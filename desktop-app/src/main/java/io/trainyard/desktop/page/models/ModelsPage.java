@@ -183,10 +183,7 @@ public final class ModelsPage extends TitledPage {
   }
 
   private void openTokens() {
-    PredictTokensView.open(
-        context,
-        window(),
-        List.copyOf(viewModel.rows()));
+    PredictTokensView.open(context, window(), List.copyOf(viewModel.rows()));
   }
 
   private Window window() {

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import org.jspecify.annotations.Nullable;
-import javafx.beans.binding.Bindings;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.token.NewToken;
@@ -26,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Alert;
@@ -42,6 +41,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
 /** Creates, lists and revokes predict tokens. Use it on the JavaFX thread. */
@@ -67,7 +67,8 @@ final class PredictTokensView extends VBox {
    */
   PredictTokensView(
       PageContext context,
-      PredictTokenApi api, List<ModelRow> models,
+      PredictTokenApi api,
+      List<ModelRow> models,
       Predicate<TokenView> confirmed) {
     this.context = context;
     this.texts = context.texts();
@@ -85,8 +86,8 @@ final class PredictTokensView extends VBox {
         .addAll(
             LabelFactory.wrapped(texts.get("models.token.hint"), "muted"),
             form(models.stream().flatMap(row -> row.labels().stream()).sorted().toList()),
- historyWarning(models),
- problem,
+            historyWarning(models),
+            problem,
             scroll);
     reload();
   }
@@ -139,10 +140,16 @@ final class PredictTokensView extends VBox {
   /** Shown while the token could ask a forecast. */
   private Node historyWarning(List<ModelRow> models) {
     Node warning = ForecastNotices.historyWarning(texts, false);
-    warning.visibleProperty().bind(
-        Bindings.createBooleanBinding(
-            () -> models.stream().filter(ModelRow::isForecast).anyMatch(row -> label() == null || row.labels().contains(label())),
-            scope.getSelectionModel().selectedIndexProperty(), scope.valueProperty()));
+    warning
+        .visibleProperty()
+        .bind(
+            Bindings.createBooleanBinding(
+                () ->
+                    models.stream()
+                        .filter(ModelRow::isForecast)
+                        .anyMatch(row -> label() == null || row.labels().contains(label())),
+                scope.getSelectionModel().selectedIndexProperty(),
+                scope.valueProperty()));
     return warning;
   }
 

@@ -35,8 +35,8 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
   private ItemInput input = Region::new;
-  
-/** Null while no files are answered. */
+
+  /** Null while no files are answered. */
   private @Nullable List<Path> files;
 
   private boolean filesWait;
@@ -77,7 +77,10 @@ public final class TryPane extends HBox implements AutoCloseable {
         ModelRow.of(run, context.connection().snapshot().get().datasets()).stream().toList());
   }
 
-  /** Answers files and folders, as soon as the model has said what it takes. Without any, a forecast goes on from its own history. */
+  /**
+   * Answers files and folders, as soon as the model has said what it takes. Without any, a forecast
+   * goes on from its own history.
+   */
   public void open(List<Path> given) {
     files = List.copyOf(given);
     filesWait = true;
@@ -131,7 +134,7 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   private void closeFiles() {
     files = null;
- fileAnswers.stop();
+    fileAnswers.stop();
     arrange();
   }
 

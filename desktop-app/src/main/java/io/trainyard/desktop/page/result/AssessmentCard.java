@@ -1,8 +1,7 @@
 package io.trainyard.desktop.page.result;
 
-import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.forecast.ForecastChart;
-import java.util.List;
+import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -15,6 +14,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -40,9 +40,9 @@ final class AssessmentCard {
 
   private enum Tab {
     FORECAST,
- BACKTESTS,
- ERRORS,
- CLASSES,
+    BACKTESTS,
+    ERRORS,
+    CLASSES,
     MISTAKES,
     COLUMNS,
     DOUBTFUL,
@@ -54,7 +54,7 @@ final class AssessmentCard {
     this.viewModel = viewModel;
     this.texts = context.texts();
     this.forecast = new ForecastView(context);
- this.errors = new NumberErrorsView(texts, context.activeTheme());
+    this.errors = new NumberErrorsView(texts, context.activeTheme());
     this.classes = new ClassFiguresView(texts);
     this.mistakes = new RankedItemsView(viewModel, texts, "mistakes");
     this.columns = new ImportanceView(texts);
@@ -74,8 +74,8 @@ final class AssessmentCard {
   private Node content(Tab tab) {
     return switch (tab) {
       case FORECAST -> forecast.drawing(ForecastSketch::ofForecast);
- case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
- case ERRORS -> errors;
+      case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
+      case ERRORS -> errors;
       case CLASSES -> classes.node();
       case MISTAKES -> mistakes.node();
       case COLUMNS -> columns.node();
@@ -106,7 +106,7 @@ final class AssessmentCard {
   void show(RunView run, Assessment assessment) {
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
     showForecasts(run, assessment.forecasts());
- Estimate estimate = assessment.estimate();
+    Estimate estimate = assessment.estimate();
     if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
       errors.show(assessment.points(), estimate);
     }

@@ -26,7 +26,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** The forecast or the backtests of the series that the user chooses. Use it on the JavaFX thread. */
+/**
+ * The forecast or the backtests of the series that the user chooses. Use it on the JavaFX thread.
+ */
 final class ForecastView extends VBox {
   private static final double CHOICE_WIDTH = 220;
 

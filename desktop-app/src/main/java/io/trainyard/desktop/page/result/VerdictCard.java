@@ -68,12 +68,10 @@ final class VerdictCard extends VBox {
 
   private VBox verdict(Estimate estimate) {
     String expectation = words.expectation(estimate);
-    String evidence =
-        words.baseline(estimate)
-            + " "
-            + words.verdict().measured(estimate);
+    String evidence = words.baseline(estimate) + " " + words.verdict().measured(estimate);
     // A finding says if a forecast is no better than its baseline.
- return estimate.beatsBaseline() || estimate.span() != null ? new VBox(
+    return estimate.beatsBaseline() || estimate.span() != null
+        ? new VBox(
             2,
             LabelFactory.wrapped(expectation, "big-title"),
             LabelFactory.wrapped(evidence, "muted"))

@@ -1,12 +1,12 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.desktop.page.models.ForecastNotices;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.models.ForecastNotices;
 import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.awt.image.BufferedImage;
 import java.io.File;

@@ -70,7 +70,7 @@ final class RunCommandExecutor {
               over,
               texts.get("runs.exportTitle", runs.size(), RunTexts.name(first)),
               runs,
- withDatasets -> files.export(runs, withDatasets, over));
+              withDatasets -> files.export(runs, withDatasets, over));
     }
   }
 

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.page.models.ForecastNotices;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -12,6 +10,8 @@ import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.ContinueFields;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.SteeringFields;
+import io.trainyard.desktop.page.models.ForecastNotices;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -61,14 +61,17 @@ final class RunDialogs {
 
   /** Asks whether to include the datasets. */
   void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
- boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
- CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+    boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
+    CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
     Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
     dialog
         .getDialogPane()
         .setContent(
             new VBox(
-                12, LabelFactory.wrapped(texts.get("runs.exportText"), "muted"), ForecastNotices.historyWarning(texts, forecasts), withDatasets));
+                12,
+                LabelFactory.wrapped(texts.get("runs.exportText"), "muted"),
+                ForecastNotices.historyWarning(texts, forecasts),
+                withDatasets));
     dialog.setResultConverter(button -> button);
     dialog
         .resultProperty()

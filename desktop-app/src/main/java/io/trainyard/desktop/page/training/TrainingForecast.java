@@ -36,7 +36,13 @@ record TrainingForecast(
     if (dataset == null) {
       steps.add(texts.get("training.will.store"));
     }
-    encoder().ifPresent(one -> steps.add(texts.get(one.forecasts() ? "training.will.forecast" : "training.will.encode", one.key())));
+    encoder()
+        .ifPresent(
+            one ->
+                steps.add(
+                    texts.get(
+                        one.forecasts() ? "training.will.forecast" : "training.will.encode",
+                        one.key())));
     if (form.folds() > 1) {
       steps.add(texts.get("training.will.folds", form.folds()));
     }

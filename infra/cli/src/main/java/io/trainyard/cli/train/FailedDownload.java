@@ -1,6 +1,5 @@
 package io.trainyard.cli.train;
 
-import java.util.Set;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ReasonCode;
@@ -8,11 +7,13 @@ import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunView;
+import java.util.Set;
 
 /** Recognises a run that has failed only because the master chose an encoder that it cannot get. */
 final class FailedDownload {
 
-  private static final Set<String> GIVEN = Set.of(ReasonCode.CHOSE_GIVEN_ENCODER.name(), ReasonCode.FORECASTER_GIVEN.name());
+  private static final Set<String> GIVEN =
+      Set.of(ReasonCode.CHOSE_GIVEN_ENCODER.name(), ReasonCode.FORECASTER_GIVEN.name());
 
   private FailedDownload() {}
 
@@ -32,8 +33,7 @@ final class FailedDownload {
   }
 
   private static boolean isEncoderGiven(ModelChoice choice) {
-    return choice.codedReasons().stream()
-        .anyMatch(reason -> GIVEN.contains(reason.code()));
+    return choice.codedReasons().stream().anyMatch(reason -> GIVEN.contains(reason.code()));
   }
 
   /** The choice of the next run says why the download has failed. */

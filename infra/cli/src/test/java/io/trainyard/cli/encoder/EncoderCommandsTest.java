@@ -45,7 +45,11 @@ class EncoderCommandsTest {
   void listsSizeLicenceAndState() {
     cluster.on(
         "/api/v1/encoders",
-        new EncoderList(List.of(in(EncoderView.State.DOWNLOADING), EncoderView.of(Encoder.CHRONOS_2, EncoderView.State.MISSING, 0, null), in(EncoderView.State.FAILED))));
+        new EncoderList(
+            List.of(
+                in(EncoderView.State.DOWNLOADING),
+                EncoderView.of(Encoder.CHRONOS_2, EncoderView.State.MISSING, 0, null),
+                in(EncoderView.State.FAILED))));
 
     assertThat(cluster.run("encoder", "list")).isZero();
 

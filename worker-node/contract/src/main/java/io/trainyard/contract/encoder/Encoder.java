@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The pretrained networks that turn a picture or a text into an embedding, from which an MLP then
- * learns, or that forecast series. Stored models name them by {@link #key}, so neither a key nor its files may ever change.
+ * learns, or that forecast series. Stored models name them by {@link #key}, so neither a key nor
+ * its files may ever change.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum Encoder {

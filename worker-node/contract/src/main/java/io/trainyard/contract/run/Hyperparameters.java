@@ -1,8 +1,8 @@
 package io.trainyard.contract.run;
 
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
@@ -26,7 +26,8 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ForecasterField.class) Map<String, Object> additional) {
+    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ForecasterField.class)
+        Map<String, Object> additional) {
   public static final int MOST_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
   public static final double HIGHEST_LEARNING_RATE = 10;
@@ -91,7 +92,8 @@ public record Hyperparameters(
     Map<String, Object> named =
         HyperparameterValidation.merged(
             usual.additional, Map.of(HyperparameterCatalog.ENCODER.key(), encoder.key()));
-    return new Hyperparameters(usual.epochs, usual.batchSize, usual.learningRate, usual.seed, named);
+    return new Hyperparameters(
+        usual.epochs, usual.batchSize, usual.learningRate, usual.seed, named);
   }
 
   /** A learning rate with which a model safely learns items of a shape. */

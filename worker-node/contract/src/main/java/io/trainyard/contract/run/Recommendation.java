@@ -1,16 +1,15 @@
 package io.trainyard.contract.run;
 
-import java.util.stream.Stream;
-import java.util.List;
 import io.trainyard.contract.error.CodedReason;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the master trains on a dataset if a request leaves the model type to it.
  *
  * @param hyperparameters the defaults of such a run; they name its encoder, if it has one
  */
-public record Recommendation(
-    ModelType model, Hyperparameters hyperparameters, ModelChoice choice) {
+public record Recommendation(ModelType model, Hyperparameters hyperparameters, ModelChoice choice) {
   /** The same with one more sentence. */
   public Recommendation because(CodedReason why) {
     List<CodedReason> all = Stream.concat(choice.codedReasons().stream(), Stream.of(why)).toList();

@@ -2,10 +2,10 @@ package io.trainyard.contract.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
-import io.trainyard.contract.codec.Json;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,8 @@ class ForecasterFieldTest {
     byte[] json = Json.bytes(with("chronos-2"));
 
     assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with("chronos-2"));
-    assertThat(Json.read(json, TaskRequest.class).additional()).containsEntry("encoder", "chronos-2");
+    assertThat(Json.read(json, TaskRequest.class).additional())
+        .containsEntry("encoder", "chronos-2");
   }
 
   @Test
@@ -40,7 +41,8 @@ class ForecasterFieldTest {
                 .toList());
 
     assertThat(Json.text(list.encoders())).contains("TEXTS").doesNotContain("SERIES");
-    assertThat(Json.read(Json.bytes(list), EncoderList.class).all()).hasSameSizeAs(Encoder.values());
+    assertThat(Json.read(Json.bytes(list), EncoderList.class).all())
+        .hasSameSizeAs(Encoder.values());
     assertThat(Json.read(Json.bytes(Map.of("encoders", list.encoders())), EncoderList.class).all())
         .isEqualTo(list.encoders());
   }

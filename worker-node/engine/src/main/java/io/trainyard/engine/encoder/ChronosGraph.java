@@ -11,7 +11,8 @@ import java.util.List;
  * Tokens attend along the time and among the members, but never across groups.
  */
 final class ChronosGraph {
-  static final ForSeries CHRONOS_2 = new ForSeries((weights, tokens) -> new ChronosGraph(weights, tokens).add());
+  static final ForSeries CHRONOS_2 =
+      new ForSeries((weights, tokens) -> new ChronosGraph(weights, tokens).add());
 
   private static final int HEAD = 64;
   private static final double SLOWEST_TURN = 10_000;

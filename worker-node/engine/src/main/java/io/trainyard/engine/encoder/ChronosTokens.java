@@ -7,7 +7,8 @@ import java.util.stream.IntStream;
 
 /**
  * One group as Chronos-2 reads it. Each member has patches of its past, a separator, and patches of
- * its future. A token has the times, the scaled values and the presence of its steps, and two flags.
+ * its future. A token has the times, the scaled values and the presence of its steps, and two
+ * flags.
  *
  * @param members the series and then its inputs. Each has {@code past} numbers, with NaN for a gap,
  *     and then its future, as far as that is known

@@ -1,9 +1,9 @@
 package io.trainyard.engine.forecast;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
@@ -34,7 +34,8 @@ public record ForecastKind(ForecastPreparation forecast)
 
   @Override
   public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
-    return ModelAdvice.of(ModelAdvice.Approach.FROM_SCRATCH, ReasonCode.CHOSE_FOR_FORECAST).beside(Encoder.CHRONOS_2);
+    return ModelAdvice.of(ModelAdvice.Approach.FROM_SCRATCH, ReasonCode.CHOSE_FOR_FORECAST)
+        .beside(Encoder.CHRONOS_2);
   }
 
   @Override

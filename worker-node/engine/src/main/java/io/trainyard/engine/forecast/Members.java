@@ -1,7 +1,7 @@
 package io.trainyard.engine.forecast;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.forecast.classical.ExponentialSmoothing;

@@ -1,12 +1,12 @@
 package io.trainyard.engine.forecast;
 
-import io.trainyard.engine.kind.ModelInUse;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.encoder.ChronosTokens;
+import io.trainyard.engine.kind.ModelInUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,10 @@ import java.util.stream.IntStream;
  * @param model gives the forecast of each group
  */
 record PretrainedForecaster(
-    ForecastSource source, TimeStep step, int horizon, Function<List<ChronosTokens>, List<double[]>> model)
+    ForecastSource source,
+    TimeStep step,
+    int horizon,
+    Function<List<ChronosTokens>, List<double[]>> model)
     implements Forecaster {
   /** About 0.3 s of one thread. Only horizons of several hundred steps need more. */
   private static final int TOKENS = 96;
@@ -33,7 +36,10 @@ record PretrainedForecaster(
   /** For a model that has this encoder. */
   static Forecaster of(ForecastPreparation model, ModelInUse inUse, Encoder encoder) {
     return new PretrainedForecaster(
-        model.source(), model.step(), model.horizon(), groups -> inUse.pretrained().apply(encoder, groups));
+        model.source(),
+        model.step(),
+        model.horizon(),
+        groups -> inUse.pretrained().apply(encoder, groups));
   }
 
   /** Roughly how long one thread needs for one series. */
@@ -68,7 +74,9 @@ record PretrainedForecaster(
   private List<Integer> bestInputs(Series recent, int most) {
     int season = step.season(recent.length() / 2);
     double[] relevance =
-        recent.inputs().stream().mapToDouble(in -> relevance(recent.values(), in, season)).toArray();
+        recent.inputs().stream()
+            .mapToDouble(in -> relevance(recent.values(), in, season))
+            .toArray();
     return IntStream.range(0, relevance.length)
         .filter(input -> Double.isFinite(relevance[input]))
         .boxed()

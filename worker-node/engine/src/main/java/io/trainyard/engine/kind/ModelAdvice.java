@@ -1,14 +1,15 @@
 package io.trainyard.engine.kind;
 
-import java.util.Optional;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ReasonCode;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a dataset is learned best, unless the user's settings or the cluster rule it out.
  *
- * @param encoders for {@link Approach#PRETRAINED} the best one and its substitute, otherwise none or a forecaster
+ * @param encoders for {@link Approach#PRETRAINED} the best one and its substitute, otherwise none
+ *     or a forecaster
  * @param values of the reason; from scratch, the model type is put before them
  */
 public record ModelAdvice(

@@ -1,10 +1,10 @@
 package io.trainyard.engine.kind;
 
-import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.contract.encoder.Encoder;
-import java.util.function.BiFunction;
+import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -13,4 +13,7 @@ import java.util.function.Function;
  * @param network gives the answers for the inputs of some items; for one thread
  * @param pretrained loads an encoder of series if need be, and gives its forecasts
  */
-public record ModelInUse(ModelProvenance provenance, Function<List<float[]>, float[][]> network, BiFunction<Encoder, List<ChronosTokens>, List<double[]>> pretrained) {}
+public record ModelInUse(
+    ModelProvenance provenance,
+    Function<List<float[]>, float[][]> network,
+    BiFunction<Encoder, List<ChronosTokens>, List<double[]>> pretrained) {}

@@ -1,8 +1,7 @@
 package io.trainyard.engine.encoder;
 
-import static org.assertj.core.api.Assertions.within;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
@@ -25,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,7 +91,8 @@ class PublishersCodeIT {
             SampleGroups.withGaps(SampleGroups.of(5, 150, 20, 1, 1)),
             SampleGroups.withGaps(SampleGroups.of(6, 1000, 48, 0, 0)),
             SampleGroups.of(7, 2000, 1000, 0, 0));
-    JsonNode reference = reference("chronos_medians.py", Encoder.CHRONOS_2, Map.of("groups", groups));
+    JsonNode reference =
+        reference("chronos_medians.py", Encoder.CHRONOS_2, Map.of("groups", groups));
 
     try (Chronos chronos = Chronos.open(Encoder.CHRONOS_2, WEIGHTS)) {
       List<double[]> own = chronos.forecast(groups);
@@ -148,7 +149,8 @@ class PublishersCodeIT {
     return product / Math.sqrt(ownSquares * referenceSquares);
   }
 
-  private JsonNode reference(String script, Encoder encoder, Map<String, Object> inputs) throws Exception {
+  private JsonNode reference(String script, Encoder encoder, Map<String, Object> inputs)
+      throws Exception {
     String python = PublishedWeights.python();
     List<String> files = new ArrayList<>();
     for (WeightsFile file : encoder.files()) {
@@ -160,7 +162,8 @@ class PublishersCodeIT {
     Path answer = folder.resolve("answer.json");
     Path log = folder.resolve("log.txt");
     ProcessBuilder command =
-        new ProcessBuilder(python, SCRIPTS.resolve(script).toString(), question.toString(), answer.toString());
+        new ProcessBuilder(
+            python, SCRIPTS.resolve(script).toString(), question.toString(), answer.toString());
     command.environment().putAll(Map.of("HF_HUB_OFFLINE", "1", "TOKENIZERS_PARALLELISM", "false"));
     Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {

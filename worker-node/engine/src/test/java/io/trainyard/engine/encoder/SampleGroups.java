@@ -13,7 +13,8 @@ final class SampleGroups {
     SplittableRandom random = new SplittableRandom(seed);
     float[] values = new float[past];
     for (int i = 0; i < past; i++) {
-      values[i] = (float) (50 + 10 * Math.sin(i * 2 * Math.PI / 7) + i / 100.0 + random.nextGaussian());
+      values[i] =
+          (float) (50 + 10 * Math.sin(i * 2 * Math.PI / 7) + i / 100.0 + random.nextGaussian());
     }
     List<float[]> members = new ArrayList<>(List.of(values));
     for (int input = 0; input < known + pastOnly; input++) {

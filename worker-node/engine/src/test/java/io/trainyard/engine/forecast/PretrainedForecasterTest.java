@@ -34,7 +34,9 @@ class PretrainedForecasterTest {
             List.of(),
             "sales",
             false,
-            inputs.stream().map(in -> new ForecastSource.Input("x", null, in.length > values.length)).toList());
+            inputs.stream()
+                .map(in -> new ForecastSource.Input("x", null, in.length > values.length))
+                .toList());
     List<ChronosTokens> asked = new ArrayList<>();
     new PretrainedForecaster(
             source,
@@ -57,7 +59,8 @@ class PretrainedForecasterTest {
     "30, 14, 20, 30, 21",
     "4000, 1000, 3, 2000, 1"
   })
-  void readsTheLatestStepsThatItsTimeAllows(int length, int horizon, int inputs, int past, int members) {
+  void readsTheLatestStepsThatItsTimeAllows(
+      int length, int horizon, int inputs, int past, int members) {
     float[] values = noise(length);
 
     ChronosTokens group =

@@ -36,7 +36,8 @@ record FoldChoice(TrainingData data) {
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given, Hyperparameters effective) {
     boolean fast =
-        data.kind().folds() != ModelKind.Folds.WITH_ENCODER || Encoder.inFrontOf(effective).isPresent();
+        data.kind().folds() != ModelKind.Folds.WITH_ENCODER
+            || Encoder.inFrontOf(effective).isPresent();
     long items = data.view().trainingItems() + data.view().validationItems();
     if (!fast
         || data.kind().folds() == ModelKind.Folds.NEVER
@@ -71,10 +72,11 @@ record FoldChoice(TrainingData data) {
     Map<String, Object> additional = new HashMap<>(was.additional());
     additional.put(setting.key(), value);
     return new Recommendation(
-        chosen.model(),
-        new Hyperparameters(
-            was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
-        chosen.choice()).because(why);
+            chosen.model(),
+            new Hyperparameters(
+                was.epochs(), was.batchSize(), was.learningRate(), was.seed(), additional),
+            chosen.choice())
+        .because(why);
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset or the workers cannot have the run's folds. */

@@ -1,13 +1,13 @@
 package io.trainyard.node.choice;
 
-import io.trainyard.engine.kind.WholeTables;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.EnumMap;
 import java.util.List;
@@ -55,7 +55,11 @@ record TrainingTime(TrainingData data, ClusterMeans cluster) {
             * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
     double shared = encoding / threads.all() + learning / speedUp(threads, settings.folds());
-    return OTHER_SECONDS + Math.round(shared / OPERATIONS + treeSeconds(settings, threads) + pretrainedSeconds(settings) / threads.ofOneComputer());
+    return OTHER_SECONDS
+        + Math.round(
+            shared / OPERATIONS
+                + treeSeconds(settings, threads)
+                + pretrainedSeconds(settings) / threads.ofOneComputer());
   }
 
   private double pretrainedSeconds(Hyperparameters settings) {

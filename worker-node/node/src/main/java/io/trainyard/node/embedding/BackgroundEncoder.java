@@ -1,6 +1,5 @@
 package io.trainyard.node.embedding;
 
-import java.util.function.Consumer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.messaging.NamedThreads;
@@ -9,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * Loads an encoder on a thread of its own. That can take long, because the weights may have to be

@@ -3,10 +3,10 @@ package io.trainyard.node.report;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.internal.chart.ForecastSketch;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.trainyard.node.report.Plot.Ink;
 import io.trainyard.node.report.Plot.Point;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The forecast and the backtests of each series, of which the reader chooses one. */
 record ForecastSection(List<Series> series) {

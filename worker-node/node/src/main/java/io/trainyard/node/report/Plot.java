@@ -1,11 +1,11 @@
 package io.trainyard.node.report;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.trainyard.contract.codec.Words;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.trainyard.node.report;
 
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,8 @@
 package io.trainyard.node.report;
 
-import io.trainyard.contract.internal.text.VerdictSentences;
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
@@ -25,7 +24,9 @@ record VerdictSection(ReportContent content) {
 
     /** A forecast has a finding instead. */
     @Nullable String nearChance() {
- return estimate.beatsBaseline() || estimate.span() != null ? null : Sentences.PLAIN.get("verdict.nearChance");
+      return estimate.beatsBaseline() || estimate.span() != null
+          ? null
+          : Sentences.PLAIN.get("verdict.nearChance");
     }
 
     List<Bar> bars() {

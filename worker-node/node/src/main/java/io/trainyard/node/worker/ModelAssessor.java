@@ -1,6 +1,5 @@
 package io.trainyard.node.worker;
 
-import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
@@ -8,6 +7,7 @@ import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.Safeguards;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.kind.WholeTables;
 import io.trainyard.engine.model.Attachment;
@@ -40,7 +40,8 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
     Optional<WholeTables> own = model.provenance().kind().wholeTables();
     if (own.isPresent()) {
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
-        ModelInUse inUse = new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
+        ModelInUse inUse =
+            new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
         WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
         return new Assessed(judged.model(), Optional.of(judged.assessment()), judged.errors());
       }

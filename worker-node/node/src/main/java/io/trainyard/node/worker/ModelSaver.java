@@ -1,12 +1,12 @@
 package io.trainyard.node.worker;
 
-import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.assessment.ValidationCurve;
+import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;

@@ -52,7 +52,8 @@ class BackgroundEncoderTest {
         BackgroundEncoder.load(
             () -> {
               throw new InternalError("a mapped file was cut off");
-            }, Embedder::close);
+            },
+            Embedder::close);
     AtomicInteger steps = new AtomicInteger();
 
     assertThatThrownBy(
@@ -66,7 +67,8 @@ class BackgroundEncoderTest {
         BackgroundEncoder.load(
             () -> {
               throw new UnsatisfiedLinkError("no onnxruntime");
-            }, Embedder::close);
+            },
+            Embedder::close);
 
     assertThatThrownBy(() -> loading.await(() -> {}))
         .isInstanceOfSatisfying(

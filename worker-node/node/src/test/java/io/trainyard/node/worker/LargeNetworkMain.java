@@ -111,7 +111,10 @@ final class LargeNetworkMain implements TrainingListener {
   private void save(TrainingJob job, TrainingOutcome outcome, Path folder) throws IOException {
     Path model = folder.resolve("model.zip");
     RunSpec spec = new RunSpec(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
-    new ModelSaver((kind, content, attributes) -> store(model, content), new ValidationCurve(), file -> folder)
+    new ModelSaver(
+            (kind, content, attributes) -> store(model, content),
+            new ValidationCurve(),
+            file -> folder)
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null),
             submitted,

@@ -1,16 +1,16 @@
 package io.trainyard.contract.internal.chart;
 
 import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.ForecastChart.Part;
 import io.trainyard.contract.model.PredictedNumber;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import io.trainyard.contract.forecast.ForecastChart.Part;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The lines and areas of one chart of a series, for the report and the control center.

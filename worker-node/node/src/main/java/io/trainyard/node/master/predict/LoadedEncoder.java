@@ -1,12 +1,12 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.engine.encoder.SeriesModel;
-import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.SeriesModel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the embeddings and pretrained forecasts for predictions. At most one encoder is in memory, outside the heap, and
- * only while it is in use. Requests take turns on its thread, so a long one delays a short one by
- * one turn. Blocking; thread-safe.
+ * Computes the embeddings and pretrained forecasts for predictions. At most one encoder is in
+ * memory, outside the heap, and only while it is in use. Requests take turns on its thread, so a
+ * long one delays a short one by one turn. Blocking; thread-safe.
  */
 public final class LoadedEncoder {
   static final Duration IDLE_TIME = Duration.ofMinutes(2);
@@ -87,7 +87,8 @@ public final class LoadedEncoder {
 
   private float[][] takeTurn(Embedding embedding, List<ItemContent> items) throws IOException {
     int ofOneThread = Math.max(1, embedding.itemsPerJob() / TURNS_PER_JOB);
-    ForItems ready = loaded instanceof ForItems last && last.embedding().equals(embedding) ? last : null;
+    ForItems ready =
+        loaded instanceof ForItems last && last.embedding().equals(embedding) ? last : null;
     if (ready == null) {
       release();
       ready = new ForItems(embedding, opener.open(embedding));

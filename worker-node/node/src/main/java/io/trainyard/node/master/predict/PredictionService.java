@@ -152,8 +152,7 @@ public final class PredictionService implements Predictor {
     ItemPreparer preparer = preparerOf(open.provenance());
     Optional<WholeTables> whole = open.provenance().kind().wholeTables();
     if (whole.isPresent()) {
-      ModelInUse inUse =
-          networks.inUse(open);
+      ModelInUse inUse = networks.inUse(open);
       List<String> notes =
           new WholeTableAnswers(receiver, strict).answer(whole.get(), inUse, items, preparer);
       return open.toList(List.of(), notes, millisecondsSince(start));

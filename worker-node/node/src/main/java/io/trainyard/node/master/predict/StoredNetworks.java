@@ -1,12 +1,12 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.familiarity.Familiarity;
+import io.trainyard.engine.kind.ModelInUse;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.PredictingModel;

@@ -1,11 +1,11 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.engine.encoder.ChronosTokens;
-import io.trainyard.engine.encoder.SeriesModel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.encoder.SeriesModel;
 import io.trainyard.node.messaging.NamedThreads;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.engine.encoder.ChronosTokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.node.messaging.NamedThreads;
@@ -58,7 +58,8 @@ class LoadedEncoderTest {
     List<double[]> forecasts = fake.loaded.forecast(Encoder.CHRONOS_2, constants);
     fake.thread.getQueue().forEach(Runnable::run);
 
-    assertThat(fake.events).containsExactly("open 384", "close 384", "open chronos-2", "close chronos-2");
+    assertThat(fake.events)
+        .containsExactly("open 384", "close 384", "open chronos-2", "close chronos-2");
     assertThat(forecasts)
         .extracting(forecast -> (int) forecast[0])
         .isEqualTo(IntStream.range(0, 999).boxed().toList());
