@@ -59,6 +59,8 @@ class FindingTextsTest {
               200, 17);
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
       case WITHOUT_TREES -> of("weil der Worker XGBoost nicht laden konnte");
+      case FORECAST_NO_BETTER -> of("Die Prognose ist nicht besser");
+      case FORECAST_BARELY_BETTER -> of("Die Prognose ist nicht eindeutig besser");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
     };
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
@@ -46,9 +47,32 @@ class PredictTokensViewTest {
                   (PredictTokensView)
                       new Scene(
                               new PredictTokensView(
-                                  context, new Tokens(), List.of("production"), token -> agrees))
+                                  context,
+                                  new Tokens(),
+                                  List.of(model("production")),
+                                  token -> agrees))
                           .getRoot());
     }
+  }
+
+  private static ModelRow model(String label) {
+    return new ModelRow(
+        "a",
+        "a",
+        ModelType.MLP,
+        null,
+        false,
+        "own",
+        "id",
+        "m",
+        null,
+        null,
+        1,
+        0,
+        1,
+        1,
+        List.of(label),
+        Instant.EPOCH);
   }
 
   @Test

@@ -17,14 +17,14 @@ class ForecasterFieldTest {
   }
 
   @Test
-  void onlyAnEncoderOfSeriesHasAFieldOfItsOwn() {
+  void onlyAnEncoderOfSeriesHasAFieldOfItsOwn() throws Exception {
     assertThat(Json.text(with("minilm"))).endsWith("3,\"encoder\":\"minilm\",\"trees\":true}");
     assertThat(Json.text(with("chronos-2")))
         .endsWith("3,\"forecaster\":\"chronos-2\",\"trees\":true}");
   }
 
   @Test
-  void itIsReadAsTheEncoderAlsoInARequest() {
+  void itIsReadAsTheEncoderAlsoInARequest() throws Exception {
     byte[] json = Json.bytes(with("chronos-2"));
 
     assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with("chronos-2"));
@@ -33,7 +33,7 @@ class ForecasterFieldTest {
   }
 
   @Test
-  void theListOfEncodersKeepsItApart() {
+  void theListOfEncodersKeepsItApart() throws Exception {
     EncoderList list =
         new EncoderList(
             Stream.of(Encoder.values())

@@ -47,7 +47,7 @@ record StepDetection(List<double[]> times) {
     long[] days = distances(Unit.DAY);
     boolean months =
         share(days, one -> one >= SHORTEST_MONTH) > MOST
-            && share(days, one -> Math.abs(Math.IEEEremainder(one, MONTH_DAYS)) < 5) > MOST
+            && share(days, one -> Math.abs(Math.IEEEremainder((double) one, MONTH_DAYS)) < 5) > MOST
             && share(days, one -> one == SHORTEST_MONTH) < MOST;
     if (months) {
       return ofMonths();

@@ -62,7 +62,7 @@ record Backtests(ForecastPreparation model, Members members, Runnable step) {
 
   /** The largest values first. */
   static List<Series> bySize(List<Series> all) {
-    Map<Series, Double> sizes = new IdentityHashMap<>();
+    IdentityHashMap<Series, Double> sizes = new IdentityHashMap<>();
     all.forEach(one -> sizes.put(one, -one.known().map(Math::abs).average().orElse(0)));
     return all.stream().sorted(Comparator.comparing(sizes::get)).toList();
   }

@@ -31,7 +31,7 @@ record Margins(ForecastPreparation model) {
   }
 
   List<Double> measured(List<Backtest> backtests) {
-    List<Error> errors = backtests.stream().flatMap(this::errors).toList();
+    List<Miss> errors = backtests.stream().flatMap(this::errors).toList();
     if (errors.size() < 1 / (1 - HOLDS)) {
       return assumed();
     }
@@ -45,28 +45,28 @@ record Margins(ForecastPreparation model) {
     return grown(sorted[rank - 1], growth);
   }
 
-  private record Error(int ahead, double size) {}
+  private record Miss(int ahead, double size) {}
 
-  private Stream<Error> errors(Backtest test) {
+  private Stream<Miss> errors(Backtest test) {
     double usual = usualError(test.past());
     return test.judged()
-        .mapToObj(i -> new Error(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual));
+        .mapToObj(i -> new Miss(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual));
   }
 
   /** From the errors of the near and the far half of the horizon. */
-  private double growth(List<Error> errors) {
-    int farthest = errors.stream().mapToInt(Error::ahead).max().orElseThrow();
-    Map<Boolean, List<Error>> halves =
+  private double growth(List<Miss> errors) {
+    int farthest = errors.stream().mapToInt(Miss::ahead).max().orElseThrow();
+    Map<Boolean, List<Miss>> halves =
         errors.stream().collect(Collectors.partitioningBy(one -> 2 * one.ahead() > farthest));
     double growth =
-        StrictMath.log(ratio(halves, Error::size))
+        StrictMath.log(ratio(halves, Miss::size))
             / StrictMath.log(ratio(halves, one -> one.ahead() + 1));
     return Double.isNaN(growth)
         ? LEAST_GROWTH
         : Math.max(LEAST_GROWTH, Math.min(MOST_GROWTH, growth));
   }
 
-  private static double ratio(Map<Boolean, List<Error>> halves, ToDoubleFunction<Error> of) {
+  private static double ratio(Map<Boolean, List<Miss>> halves, ToDoubleFunction<Miss> of) {
     Function<Boolean, Double> mean =
         far -> halves.getOrDefault(far, List.of()).stream().mapToDouble(of).average().orElse(0);
     return mean.apply(true) / mean.apply(false);
