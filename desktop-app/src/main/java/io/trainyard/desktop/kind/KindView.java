@@ -24,6 +24,11 @@ public interface KindView {
     return shape.stream().limit(2).map(String::valueOf).collect(Collectors.joining(" × "));
   }
 
+  /** Whether the items are examples made of the user's rows, so that their number says nothing. */
+  default boolean forecasts() {
+    return false;
+  }
+
   /** Loads some items to show. Blocks. */
   default SampleList samples(DatasetsClient client, DatasetView dataset) {
     return client.samples(dataset.id());

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.kind.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
@@ -17,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
@@ -55,8 +58,15 @@ public record ForecastItems(ForecastPreparation forecast) implements ModelItems 
   @Override
   public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
     Translations texts = context.texts();
+    ForecastSource source = forecast.source();
     String columns =
-        String.join(", ", forecast.namingColumns(List.of())) + ", " + forecast.source().label();
+        Stream.of(
+                forecast.namingColumns(List.of()),
+                source.inputColumns(true),
+                source.inputColumns(false),
+                List.of(source.label()))
+            .flatMap(List::stream)
+            .collect(Collectors.joining(", "));
     Node hint =
         new EmptyStatePanel(
             Material2MZ.SHOW_CHART,

@@ -7,6 +7,11 @@ import io.trainyard.desktop.kind.KindView;
 /** Series, whose latest values are shown as rows of cells. */
 public final class ForecastKindView implements KindView {
   @Override
+  public boolean forecasts() {
+    return true;
+  }
+
+  @Override
   public boolean suits(Encoder.Input input, DatasetView dataset) {
     return input == Encoder.Input.SERIES;
   }

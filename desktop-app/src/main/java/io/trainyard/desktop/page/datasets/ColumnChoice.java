@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.forecast.Horizon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,9 @@ final class ColumnChoice {
         preview.numberLabel() == null
             ? UploadOptions.NONE
             : UploadOptions.of(Map.of("predict", LabelKind.NUMBER.word()));
-    return copy(kind, classColumn(preview), uses, texts);
+    UploadOptions options = copy(kind, classColumn(preview), uses, texts);
+    Horizon horizon = preview.horizon();
+    return horizon == null ? options : ForecastChoice.with(options, preview, horizon.steps());
   }
 
   static UploadOptions with(

@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -75,6 +76,7 @@ final class DatasetDetailsCard {
 
   private void showStored(DatasetEntry.Stored dataset) {
     Optional.ofNullable(dataset.view().numberLabel())
+        .filter(number -> !KindViews.of(dataset.view().kind()).forecasts())
         .ifPresent(number -> add(List.of(datasetTexts.range(number))));
     add(datasetTexts.storedNotes(dataset.view()));
     Button remove =

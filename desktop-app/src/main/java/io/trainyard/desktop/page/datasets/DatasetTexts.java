@@ -60,6 +60,9 @@ record DatasetTexts(Translations texts) {
       @Nullable Integer columns,
       int textColumns,
       @Nullable Integer classes) {
+    if (KindViews.of(kind).forecasts()) {
+      return texts.get("datasets.forecastFacts");
+    }
     String shape = KindViews.of(kind).describeItem(texts, itemShape, columns, textColumns);
     return classes == null
         ? texts.get("datasets.numberFacts", formats().integer(items), shape)
@@ -100,11 +103,13 @@ record DatasetTexts(Translations texts) {
   List<String> storedNotes(DatasetView view) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        texts.get(
-            "datasets.fine",
-            formats().integer(view.trainingItems()),
-            formats().integer(view.validationItems()),
-            formats().integer(view.testItems())));
+        KindViews.of(view.kind()).forecasts()
+            ? texts.get("datasets.backtested")
+            : texts.get(
+                "datasets.fine",
+                formats().integer(view.trainingItems()),
+                formats().integer(view.validationItems()),
+                formats().integer(view.testItems())));
     if (Boolean.TRUE.equals(view.foldsLearnAll())) {
       lines.add(texts.get("datasets.inTurn"));
     }
@@ -119,6 +124,10 @@ record DatasetTexts(Translations texts) {
   List<String> previewNotes(StagedUpload upload) {
     UploadPreview preview = upload.preview();
     List<String> lines = new ArrayList<>();
+    String expires = texts.get("datasets.expires", formats().time(upload.expiresAt()));
+    if (preview.horizon() != null) {
+      return List.of(texts.get("datasets.backtested"), expires);
+    }
     if (preview.faults() == 0) {
       lines.add(texts.get("datasets.noFaults", formats().integer(preview.items())));
     }
@@ -129,7 +138,7 @@ record DatasetTexts(Translations texts) {
                 Boolean.TRUE.equals(preview.foldsLearnAll())
                     ? "datasets.inTurn"
                     : "datasets.heldOut"));
-    lines.add(texts.get("datasets.expires", formats().time(upload.expiresAt())));
+    lines.add(expires);
     return lines;
   }
 

@@ -31,6 +31,7 @@ final class QuestionCard extends VBox {
     this.datasetTexts = datasetTexts;
     this.texts = datasetTexts.texts();
     warnings = new UploadWarnings(viewModel, texts);
+    answer.managedProperty().bind(answer.visibleProperty());
     faults.managedProperty().bind(faults.visibleProperty());
     Label question = LabelFactory.wrapped(texts.get("datasets.classTitle"), "big-title");
     question.setMaxWidth(Double.MAX_VALUE);
@@ -53,6 +54,8 @@ final class QuestionCard extends VBox {
   void show(UploadPreview preview) {
     NumberLabel number = preview.numberLabel();
     answer.setText(number == null ? classes(preview.balance()) : datasetTexts.range(number));
+    // The label of a forecast is that of its examples, whose range is not in the table.
+    answer.setVisible(preview.horizon() == null);
     warnings.show(preview);
     faults.setVisible(preview.faults() > 0);
     faults

@@ -43,7 +43,10 @@ final class UploadPreviewView {
         Objects.requireNonNullElse(
             ColumnChoice.classColumn(preview), datasetTexts.texts().get("datasets.label"));
     question.show(preview);
-    items.setNote(datasetTexts.facts(preview));
+    items.setNote(
+        preview.horizon() == null
+            ? datasetTexts.facts(preview)
+            : datasetTexts.texts().get("datasets.latestValues"));
     items.show(
         preview.columns(),
         preview.samples(),

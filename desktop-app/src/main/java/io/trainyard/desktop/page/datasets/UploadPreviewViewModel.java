@@ -126,7 +126,12 @@ final class UploadPreviewViewModel {
 
   /** Reads the label as classes or as a number. */
   void predict(LabelKind kind) {
-    change("", preview -> ColumnChoice.predicting(options, preview, kind));
+    change("", preview -> ColumnChoice.predicting(ForecastChoice.without(options), preview, kind));
+  }
+
+  /** Predicts the next values of the label. */
+  void forecast(int steps) {
+    change("", preview -> ForecastChoice.with(options, preview, steps));
   }
 
   void apply(WarningRemedy remedy) {

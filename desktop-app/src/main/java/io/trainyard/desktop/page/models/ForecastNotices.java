@@ -11,7 +11,7 @@ import javafx.scene.layout.VBox;
 public final class ForecastNotices {
   private ForecastNotices() {}
 
-  public static String containsHistory(Translations texts) {
+  static String containsHistory(Translations texts) {
     return texts.sentences().get("model.containsHistory");
   }
 
@@ -25,7 +25,7 @@ public final class ForecastNotices {
   }
 
   /** Gives the reason of the master, before the user has chosen a file in vain. */
-  public static void refuseOnnx(PageContext context) {
+  static void refuseOnnx(PageContext context) {
     Translations texts = context.texts();
     String why = texts.sentences().get("reason.FORECAST_WITHOUT_ONNX");
     context

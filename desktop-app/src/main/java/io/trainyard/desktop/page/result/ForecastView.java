@@ -54,7 +54,10 @@ final class ForecastView extends VBox {
     series.setMaxWidth(CHOICE_WIDTH);
     series.managedProperty().bind(series.visibleProperty());
     series.valueProperty().addListener((o, before, now) -> draw());
-    tools = LabelFactory.line(10, series, save);
+    Label name = LabelFactory.muted(series.getAccessibleText());
+    name.setLabelFor(series);
+    name.visibleProperty().bind(series.visibleProperty());
+    tools = LabelFactory.line(10, name, series, save);
     setVgrow(plot, Priority.ALWAYS);
     getChildren().addAll(plot, legend());
   }

@@ -4,9 +4,7 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.page.models.ForecastNotices;
 import io.trainyard.desktop.task.TaskProgressReporter;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.awt.image.BufferedImage;
 import java.io.File;
@@ -38,11 +36,6 @@ record RunFiles(
   }
 
   void saveModel() {
-    RunView shown = viewModel.run().get();
-    if (shown != null && EstimateTexts.isForecast(shown)) {
-      ForecastNotices.refuseOnnx(context);
-      return;
-    }
     save(
         "-onnx",
         "zip",

@@ -5,6 +5,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.control.ClipboardText;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
@@ -13,6 +14,7 @@ import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -32,6 +34,7 @@ import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
@@ -56,6 +59,7 @@ public final class RunPage implements SelectedRunsPage {
   private final KeyFiguresCard figures = new KeyFiguresCard();
   private final ChartPreferences chartPreferences;
   private final RunChartsView charts;
+  private final Label networkOnly;
   private final LogCard log;
   private final RunDetailsCard details;
   private final QueuedRunView queued;
@@ -96,7 +100,8 @@ public final class RunPage implements SelectedRunsPage {
     this.files =
         new RunFiles(
             context, viewModel, chooser -> saveDialog.apply(chooser, page.getScene().getWindow()));
-    VBox training = new VBox(preparation, figures, failure, queued, charts);
+    this.networkOnly = LabelFactory.wrapped(texts.get("run.chart.networkOnly"), "caption");
+    VBox training = new VBox(preparation, figures, failure, queued, charts, networkOnly);
     training.getStyleClass().add("run-column");
     this.views = new RunViews(context, training, details.card(), files);
     build();
@@ -114,6 +119,8 @@ public final class RunPage implements SelectedRunsPage {
       VBox.setVgrow(part, Priority.ALWAYS);
     }
     queued.setVisible(false);
+    networkOnly.managedProperty().bind(networkOnly.visibleProperty());
+    networkOnly.setVisible(false);
     page.getStyleClass().add("run-page");
     failure.managedProperty().bind(failure.visibleProperty());
     failure.setVisible(false);
@@ -182,6 +189,7 @@ public final class RunPage implements SelectedRunsPage {
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     pill.show(now);
     views.show(before, now);
+    networkOnly.setVisible(now != null && EstimateTexts.isForecast(now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions(now == null ? Set.of() : AllowedRunActions.of(now.state()));
     if (now == null) {

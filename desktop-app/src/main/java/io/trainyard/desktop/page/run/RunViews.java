@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.result.ResultView;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
@@ -35,6 +36,7 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton resultTab;
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
+  private final Button export;
   private final HBox actions;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files) {
@@ -55,6 +57,7 @@ final class RunViews extends VBox implements AutoCloseable {
                 openTry();
               }
             });
+    export = Buttons.of(Material2OutlinedMZ.SAVE_ALT, texts.get("run.model"), files::saveModel);
     actions = actions(texts, files);
     tabs.getStyleClass().add("view-tabs");
     views.setMinSize(0, 0);
@@ -80,8 +83,7 @@ final class RunViews extends VBox implements AutoCloseable {
     Button tryIt = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("run.try"), this::openTry);
     tryIt.setId("run-try");
     tryIt.visibleProperty().bind(tryTab.selectedProperty().not());
-    Button export =
-        Buttons.of(Material2OutlinedMZ.SAVE_ALT, texts.get("run.model"), files::saveModel);
+    export.managedProperty().bind(export.visibleProperty());
     export.setId("run-export");
     export.setTooltip(new Tooltip(texts.get("run.model.hint")));
     Button report =
@@ -107,6 +109,8 @@ final class RunViews extends VBox implements AutoCloseable {
   void show(@Nullable RunView before, @Nullable RunView now) {
     boolean done = now != null && now.result() != null;
     actions.setVisible(done);
+    // A forecast has no ONNX form; the page Models says why.
+    export.setVisible(now == null || !EstimateTexts.isForecast(now));
     CardTabs.offer(resultTab, done);
     CardTabs.offer(tryTab, done);
     if (!done && (before == null || resultTab.isSelected() || tryTab.isSelected())) {

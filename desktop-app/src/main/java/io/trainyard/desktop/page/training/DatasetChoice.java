@@ -183,6 +183,9 @@ final class DatasetChoice {
   }
 
   private String factsOf(DatasetView dataset) {
+    if (KindViews.of(dataset.kind()).forecasts()) {
+      return texts.get("datasets.forecastFacts");
+    }
     String shape =
         KindViews.of(dataset.kind())
             .describeItem(

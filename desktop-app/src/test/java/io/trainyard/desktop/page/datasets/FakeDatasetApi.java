@@ -18,6 +18,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.Horizon;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ final class FakeDatasetApi implements DatasetApi {
             column("fare", ColumnUse.NUMBER, null, 0, "0", "512.33"),
             words("port", ColumnUse.CATEGORY, null, 3, "Southampton", "Cherbourg", "Queenstown"),
             words("survived", ColumnUse.YES_NO, null, 2, "no", "yes"));
+    Integer steps = options.series().horizon();
     List<ColumnPreview> used = columns.stream().map(c -> with(c, use(c, label, options))).toList();
     return new StagedUpload(
         "staged",
@@ -64,7 +66,11 @@ final class FakeDatasetApi implements DatasetApi {
             List.of(),
             List.of(),
             List.of(),
-            used));
+            used,
+            null,
+            null,
+            null,
+            steps == null ? null : new Horizon(steps, "day")));
   }
 
   private static ColumnUse use(ColumnPreview column, String label, UploadOptions options) {

@@ -2,13 +2,23 @@ package io.trainyard.desktop.page.datasets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.Map;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +62,41 @@ class LabelChoiceTest {
 
     assertThat(choose("name")).isEqualTo("survived");
     assertThat(viewModel.error().get()).isPresent();
+  }
+
+  @Test
+  void aHintedForecastIsAnAnswerWhoseStepsCanBeChangedAndThatCanBeTakenBack() throws Exception {
+    ObjectNode upload = (ObjectNode) Json.tree(Json.bytes(api.staged));
+    DataWarning hint = DataWarning.of(ImportNote.LOOKS_LIKE_FORECAST, Map.of(), "date", 8, "week");
+    upload.withObjectProperty("preview").putArray("dataWarnings").add(Json.tree(Json.bytes(hint)));
+    api.staged = Json.read(Json.bytes(upload), StagedUpload.class);
+
+    String offered =
+        WindowThread.get(
+            () -> {
+              viewModel.show(api.staged);
+              Node node = new LabelChoice(viewModel, ENGLISH).node();
+              ComboBox<?> kind = (ComboBox<?>) node.lookup("#label-kind");
+              String forecast = String.valueOf(kind.getItems().get(2));
+              kind.getSelectionModel().select(2);
+              tasks.doAll();
+              viewModel.show(api.staged);
+              TextField steps = (TextField) node.lookup("#horizon");
+              for (String typed : List.of("soon", "30")) {
+                steps.setText(typed);
+                steps.fireEvent(new ActionEvent());
+                tasks.doAll();
+              }
+              kind.getSelectionModel().select(1);
+              tasks.doAll();
+              return forecast;
+            });
+
+    assertThat(offered).contains("for the next 8 weeks");
+    assertThat(api.requests).hasSize(3);
+    assertThat(api.requests.get(0)).contains("horizon=8", "label=survived");
+    assertThat(api.requests.get(1)).contains("horizon=30");
+    assertThat(api.requests.get(2)).contains("predict=number").doesNotContain("horizon");
   }
 
   /** Returns the column that is shown after the master's answer. */

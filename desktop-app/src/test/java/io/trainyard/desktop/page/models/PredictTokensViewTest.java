@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
@@ -25,11 +27,15 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PredictTokensViewTest {
+  private static final Estimate FORECAST =
+      new Estimate("mae", 2, 1, 3, 5, 28, null, null, new ForecastSpan(14, "day", "week", 2));
+
   @TempDir Path folder;
   private final FakeWindow window = new FakeWindow();
   private final List<TokenView> tokens = new ArrayList<>();
@@ -49,13 +55,13 @@ class PredictTokensViewTest {
                               new PredictTokensView(
                                   context,
                                   new Tokens(),
-                                  List.of(model("production")),
+                                  List.of(model("production", null), model("sales", FORECAST)),
                                   token -> agrees))
                           .getRoot());
     }
   }
 
-  private static ModelRow model(String label) {
+  private static ModelRow model(String label, @Nullable Estimate estimate) {
     return new ModelRow(
         "a",
         "a",
@@ -66,7 +72,7 @@ class PredictTokensViewTest {
         "id",
         "m",
         null,
-        null,
+        estimate,
         1,
         0,
         1,
@@ -99,6 +105,18 @@ class PredictTokensViewTest {
     assertThat(after(() -> create("shop")))
         .contains("A token with this name exists already.", "secret-of-shop");
     assertThat(tokens).extracting(TokenView::label).containsOnlyNulls().hasSize(1);
+  }
+
+  @Test
+  void warnsWhileTheTokenCouldReadTheHistoryOfAForecast() throws Exception {
+    assertThat(warnsAt(0)).as("all models").isTrue();
+    assertThat(warnsAt(1)).as("production").isFalse();
+    assertThat(warnsAt(2)).as("sales").isTrue();
+  }
+
+  private boolean warnsAt(int scope) throws Exception {
+    after(() -> ((ComboBox<?>) view.lookup("#token-scope")).getSelectionModel().select(scope));
+    return WindowThread.get(() -> view.lookup(".history-warning").isVisible());
   }
 
   private void create(String name) {

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.forecast.Horizon;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     column
  * @param dataWarnings those of the warnings that concern the honesty of scores, with their options
  * @param foldsLearnAll as in {@link DatasetView}
+ * @param horizon set for a forecast, whose items are the examples for its network and not the rows
  */
 public record UploadPreview(
     String kind,
@@ -38,7 +40,8 @@ public record UploadPreview(
     List<ColumnPreview> tableColumns,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Horizon horizon) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -82,7 +85,8 @@ public record UploadPreview(
       @Nullable List<ColumnPreview> tableColumns,
       @Nullable NumberLabel numberLabel,
       @Nullable List<DataWarning> dataWarnings,
-      @Nullable Boolean foldsLearnAll) {
+      @Nullable Boolean foldsLearnAll,
+      @Nullable Horizon horizon) {
     this.kind = kind;
     this.itemShape = List.copyOf(itemShape);
     this.columns = List.copyOf(columns);
@@ -97,6 +101,41 @@ public record UploadPreview(
     this.numberLabel = numberLabel;
     this.dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
     this.foldsLearnAll = foldsLearnAll;
+    this.horizon = horizon;
+  }
+
+  /** Creates the preview of an upload that is no forecast. */
+  public UploadPreview(
+      String kind,
+      List<Integer> itemShape,
+      List<String> columns,
+      long items,
+      long testItems,
+      List<ClassCount> balance,
+      long faults,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      List<ItemSample> samples,
+      @Nullable List<ColumnPreview> tableColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable List<DataWarning> dataWarnings,
+      @Nullable Boolean foldsLearnAll) {
+    this(
+        kind,
+        itemShape,
+        columns,
+        items,
+        testItems,
+        balance,
+        faults,
+        firstFaults,
+        warnings,
+        samples,
+        tableColumns,
+        numberLabel,
+        dataWarnings,
+        foldsLearnAll,
+        null);
   }
 
   /** Creates the preview of an upload whose test items stay apart. */

@@ -83,6 +83,10 @@ public final class ForecastDetection {
         ? Optional.empty()
         : Optional.of(
             DataWarning.of(
-                ImportNote.LOOKS_LIKE_FORECAST, proposed, columns.time().name(), horizon));
+                ImportNote.LOOKS_LIKE_FORECAST,
+                proposed,
+                columns.time().name(),
+                horizon,
+                step.word()));
   }
 }

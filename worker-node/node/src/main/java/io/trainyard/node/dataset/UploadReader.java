@@ -1,10 +1,12 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetStoringProgress.ActiveIngest;
 import io.trainyard.node.dataset.PendingUpload.UploadFiles;
@@ -79,7 +81,10 @@ final class UploadReader {
           DatasetPublisher.foldsLearnAll(
               dataset.arrangement().splits().testDrawn(),
               dataset.items(),
-              dataset.balance().counts().size()));
+              dataset.balance().counts().size()),
+          dataset.preparation() instanceof ForecastPreparation forecast
+              ? new Horizon(forecast.horizon(), forecast.step().word())
+              : null);
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

@@ -199,6 +199,32 @@ class ReportPageTest {
   }
 
   @Test
+  void aForecastHasAChoiceOfSeriesWithTheirRanges() throws Exception {
+    Document page = parse(plain.forecast());
+
+    assertThat(all(page, "input").map(one -> one.hasAttribute("checked")))
+        .containsExactly(true, false);
+    assertThat(all(page, "polygon")).hasSize(4);
+    assertThat(text(page))
+        .contains(
+            "over the next 2 days",
+            "Backtests against what happened",
+            "contains items of the data",
+            "Examples for the network")
+        .doesNotContain("guessing");
+  }
+
+  @Test
+  void theNamesAndTimesOfSeriesStayText() throws Exception {
+    String name = String.join("", MARKUP);
+
+    Document page = parse(new SampleReports(() -> name, () -> 0.5).forecast());
+
+    assertThat(structure(page)).isEqualTo(structure(parse(plain.forecast())));
+    assertThat(all(page, "label").map(Element::getTextContent)).containsExactly(name, name);
+  }
+
+  @Test
   void textsArriveAsTheyAre() throws Exception {
     String name = String.join("", MARKUP);
 

@@ -7,7 +7,10 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.contract.forecast.ForecastChart;
+import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
@@ -29,6 +32,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +87,40 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             List.of());
     return new ReportContent(
         Json.read(Json.bytes(run), RunView.class), null, null, assessment, List.of(epoch(1)));
+  }
+
+  /** Two series, each with one backtest. */
+  ReportContent forecast() throws IOException {
+    ReportContent numbers = content(true);
+    List<PredictedNumber> steps = Collections.nCopies(2, new PredictedNumber(2, 1, 3));
+    Supplier<ForecastChart> chart =
+        () ->
+            new ForecastChart(
+                text.get(),
+                Stream.generate(text).limit(6).toList(),
+                List.of(1.0, 2.0, number.get(), 4.0),
+                new ForecastChart.Part(4, steps),
+                List.of(new ForecastChart.Part(2, steps)));
+    Estimate estimate =
+        Objects.requireNonNull(numbers.assessment().estimate())
+            .withSpan(new ForecastSpan(2, "day", "week", 1));
+    Assessment assessment =
+        new Assessment(
+            estimate,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.EMPTY,
+            ItemPage.EMPTY,
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            List.of(chart.get(), chart.get()));
+    return new ReportContent(
+        numbers.run(), numbers.dataset(), numbers.model(), assessment, numbers.epochs());
   }
 
   private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {

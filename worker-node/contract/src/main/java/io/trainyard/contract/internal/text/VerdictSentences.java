@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.forecast.ForecastSpan;
+import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RoundedEstimate;
 import java.util.Locale;
@@ -15,7 +16,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     ForecastSpan span = estimate.span();
     return span == null
         ? withFigures("verdict.expect.", estimate)
-        : fill("verdict.expect.forecast", estimate, next(span));
+        : fill("verdict.expect.forecast", estimate, next(new Horizon(span.steps(), span.unit())));
   }
 
   /** "Always guessing gives 20 %." */
@@ -45,10 +46,10 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
   }
 
   /** "the next 14 days". */
-  public String next(ForecastSpan span) {
+  public String next(Horizon horizon) {
     return sentences
-        .find("forecast.next." + span.unit(), span.steps())
-        .orElseGet(() -> sentences.get("forecast.next.step", span.steps()));
+        .find("forecast.next." + horizon.unit(), horizon.steps())
+        .orElseGet(() -> sentences.get("forecast.next.step", horizon.steps()));
   }
 
   /** The text whose key is the prefix and the metric, with the rounded figures. */
