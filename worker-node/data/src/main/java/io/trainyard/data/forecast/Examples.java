@@ -1,5 +1,6 @@
 package io.trainyard.data.forecast;
 
+import java.util.stream.IntStream;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.ReasonCode;
@@ -107,9 +108,25 @@ final class Examples implements IndexedItems {
         features.horizon(),
         cutoff,
         features.scaling(),
-        Scalings.label(features.scaling()),
+        Scalings.label(features.scaling(), relativeSize()),
         history,
         null);
+  }
+
+  private double relativeSize() {
+    int stride = 1 + examples.size() / FEWEST;
+    return Math.sqrt(
+        IntStream.iterate(0, i -> i < examples.size(), i -> i + stride)
+            .mapToObj(examples::get)
+            .filter(example -> example.time() < cutoff)
+            .mapToDouble(this::relative)
+            .map(relative -> relative * relative)
+            .average()
+            .orElse(1));
+  }
+
+  private double relative(Example example) {
+    return past(example).level().relative(example.series().valueAt(example.time()));
   }
 
   @Override
@@ -152,8 +169,7 @@ final class Examples implements IndexedItems {
 
   @Override
   public double[] labelValues(long index) {
-    Example example = examples.get((int) index);
-    double relative = past(example).level().relative(example.series().valueAt(example.time()));
+    double relative = relative(examples.get((int) index));
     return new double[] {features.scaling().level() + features.scaling().spread() * relative};
   }
 

@@ -77,7 +77,9 @@ public record PastFeatures(
               .map(value -> Math.abs(value - mean))
               .average()
               .orElseThrow();
-      this.level = new Level(mean, Math.max(spread, 1e-6 * Math.abs(mean) + 1e-20));
+      // The first few values of a series say little about its spread.
+      double unknown = Math.abs(mean) * (1e-6 + 0.5 / values.length / values.length);
+      this.level = new Level(mean, Math.max(spread, unknown + 1e-20));
     }
 
     public Level level() {

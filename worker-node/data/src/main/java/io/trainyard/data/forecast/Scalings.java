@@ -53,13 +53,17 @@ final class Scalings {
     return new Feature(name, mean, variance > 0 ? Math.sqrt(variance) : 1);
   }
 
-  /** Its targets are the values relative to their own series. */
-  static NumberLabel label(ForecastPreparation.Scaling scaling) {
+  /**
+   * The label of the examples, whose targets have about the size 1 that training expects.
+   *
+   * @param size the root mean square of their values relative to their own series
+   */
+  static NumberLabel label(ForecastPreparation.Scaling scaling, double size) {
     double lowest = scaling.level() - PastFeatures.MOST * scaling.spread();
     double highest = scaling.level() + PastFeatures.MOST * scaling.spread();
     return new NumberLabel(
         scaling.level(),
         new NumberLabel.Levels(lowest, highest, scaling.level(), scaling.spread()),
-        new NumberLabel.Targets(lowest, highest, null, scaling.level(), scaling.spread()));
+        new NumberLabel.Targets(lowest, highest, null, scaling.level(), scaling.spread() * Math.max(1, size)));
   }
 }

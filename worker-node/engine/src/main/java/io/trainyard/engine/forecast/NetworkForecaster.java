@@ -25,6 +25,10 @@ record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, floa
   private double[] forecast(PastFeatures.Past past) {
     float[][] answers =
         network.apply(IntStream.range(0, model.horizon()).mapToObj(past::features).toList());
-    return Stream.of(answers).mapToDouble(answer -> past.level().value(answer[0])).toArray();
+    return Stream.of(answers).mapToDouble(answer -> past.level().value(relative(answer[0]))).toArray();
+  }
+
+  private double relative(float target) {
+    return target * model.numberLabel().targets().deviation() / model.scaling().spread();
   }
 }

@@ -62,7 +62,10 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
                           advice.encoders().get(0),
                           CodedReason.of(why, values),
                           advice.encoders().get(1)));
-      case FROM_SCRATCH -> againstEncoder(given).orElseGet(() -> fromScratch(why, values));
+      case FROM_SCRATCH ->
+          againstEncoder(given)
+              .filter(ruledOut -> advice.forecaster().isEmpty())
+              .orElseGet(() -> fromScratch(why, values));
     };
   }
 

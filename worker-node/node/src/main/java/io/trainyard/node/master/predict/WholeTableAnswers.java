@@ -22,6 +22,9 @@ import java.util.Optional;
 
 /** Hands on the answers of a model that needs a whole table. For one request. */
 final class WholeTableAnswers implements WholeTables.Answers {
+  /** Only the ending tells a table of one row from a JSON document. */
+  private static final String ROWS = "rows.jsonl";
+
   private final PredictionReceiver receiver;
   private final boolean strict;
   private List<String> notes = List.of();
@@ -40,10 +43,10 @@ final class WholeTableAnswers implements WholeTables.Answers {
       return notes;
     }
     Path scratch = Files.createTempDirectory("trainyard-rows");
-    Path rows = scratch.resolve("rows.jsonl");
+    Path rows = scratch.resolve(ROWS);
     try {
       write(((Items.Listed) items).reader(), preparer, rows);
-      kind.answer(model, new DatasetFile(rows, "The rows"), scratch, this);
+      kind.answer(model, new DatasetFile(rows, ROWS), scratch, this);
       return notes;
     } finally {
       Files.deleteIfExists(rows);
