@@ -54,7 +54,9 @@ class ForecastIT {
   static void train() throws IOException {
     String file = table(0, DAYS).toString();
     trained =
-        succeed("train", file, "--horizon", "7", "--name", MODEL).out().replaceAll("\\s+", " ");
+        succeed("train", file, "--horizon", "7", "--encoder", "none", "--name", MODEL)
+            .out()
+            .replaceAll("\\s+", " ");
   }
 
   @Test
@@ -62,7 +64,9 @@ class ForecastIT {
     JsonNode assessment = CLUSTER.getJson("/api/v1/models/" + MODEL + "/assessment");
 
     assertThat(trained)
-        .contains("over the next 7 days. Repeating last week is off by", "backtests");
+        .contains("over the next 7 days. Repeating last week is off by", "backtests")
+        .contains("examples for the network", "note Forecasts sales", "Chose a mean")
+        .doesNotContain("a number from");
     assertThat(assessment.at("/estimate/high").asDouble())
         .isLessThan(assessment.at("/estimate/baseline").asDouble() / 2);
     assertThat(assessment.required("forecasts").findValuesAsText("name"))

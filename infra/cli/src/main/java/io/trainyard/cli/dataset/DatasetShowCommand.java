@@ -40,24 +40,8 @@ public final class DatasetShowCommand extends ClusterCommand {
     line("name", DatasetText.names(view));
     line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
     line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
-    boolean texts = !view.textColumns().isEmpty();
-    NumberLabel number = view.numberLabel();
-    String item =
-        texts && view.learnedColumns() == null
-            ? "text"
-            : DatasetText.item(view.itemShape(), view.learnedColumns());
-    line(
-        "items",
-        QuantityFormat.count(view.items())
-            + ", each with "
-            + item
-            + (number == null ? "; " + view.classes() + " classes" : ""));
-    if (number != null) {
-      line("label", DatasetText.numberLabel(view.labels().get(0), number));
-    }
-    if (texts) {
-      line("texts", DatasetText.learnedAsText(view.textColumns()));
-    }
+    DatasetText.examples(view.kind(), view.items())
+        .ifPresentOrElse(examples -> line("items", examples), () -> items(view));
     line(
         "splits",
         "%s training, %s validation, %s test%s"
@@ -77,6 +61,27 @@ public final class DatasetShowCommand extends ClusterCommand {
                 QuantityFormat.bytes(view.storedBytes()),
                 DatasetText.copies(view.copies())));
     view.warnings().forEach(warning -> line(DatasetText.labelOf(warning), warning));
+  }
+
+  private void items(DatasetView view) {
+    boolean texts = !view.textColumns().isEmpty();
+    NumberLabel number = view.numberLabel();
+    String item =
+        texts && view.learnedColumns() == null
+            ? "text"
+            : DatasetText.item(view.itemShape(), view.learnedColumns());
+    line(
+        "items",
+        QuantityFormat.count(view.items())
+            + ", each with "
+            + item
+            + (number == null ? "; " + view.classes() + " classes" : ""));
+    if (number != null) {
+      line("label", DatasetText.numberLabel(view.labels().get(0), number));
+    }
+    if (texts) {
+      line("texts", DatasetText.learnedAsText(view.textColumns()));
+    }
   }
 
   private void line(String label, String value) {

@@ -6,7 +6,9 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,15 @@ public final class DatasetText {
     return columns == null
         ? shape.stream().map(String::valueOf).collect(Collectors.joining(" x ")) + " numbers"
         : QuantityFormat.count(columns, "column") + " to learn from";
+  }
+
+  /** Empty if the items of this kind are the user's own. */
+  static Optional<String> examples(String kind, long items) {
+    return DatasetKind.named(kind)
+        .filter(DatasetKind::makesExamples)
+        .map(
+            made ->
+                QuantityFormat.count(items) + " examples for the network, made from the history");
   }
 
   /** The word before a sentence of an import. */

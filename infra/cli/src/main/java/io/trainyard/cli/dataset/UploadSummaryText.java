@@ -38,13 +38,8 @@ final class UploadSummaryText {
    */
   static List<String> of(UploadPreview preview) {
     UploadSummaryText text = new UploadSummaryText(preview);
-    text.items();
-    NumberLabel number = preview.numberLabel();
-    if (number == null) {
-      text.add("classes", text.classes());
-    } else {
-      text.add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
-    }
+    DatasetText.examples(preview.kind(), preview.items())
+        .ifPresentOrElse(text::examples, text::itemsAndLabel);
     text.columns();
     preview.warnings().forEach(warning -> text.add(DatasetText.labelOf(warning), warning));
     return text.lines;
@@ -52,6 +47,22 @@ final class UploadSummaryText {
 
   private void add(String label, String text) {
     lines.add(Words.safe(("%-" + LABEL_WIDTH + "s").formatted(label) + text));
+  }
+
+  private void examples(String examples) {
+    add("items", examples);
+    add("test", "backtests on the latest values, which the network does not learn");
+    add("label", preview.balance().get(0).name());
+  }
+
+  private void itemsAndLabel() {
+    items();
+    NumberLabel number = preview.numberLabel();
+    if (number == null) {
+      add("classes", classes());
+    } else {
+      add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
+    }
   }
 
   private void items() {

@@ -196,7 +196,11 @@ public enum ImportNote {
           SENSORS_JOINED,
           TIMES_SORTED,
           RECORDINGS_STRETCHED,
-          WINDOWS_CUT ->
+          WINDOWS_CUT,
+          FORECAST_READ,
+          FORECAST_SERIES,
+          FORECAST_KNOWN_INPUTS,
+          FORECAST_PAST_INPUTS ->
           true;
       default -> false;
     };

@@ -1,6 +1,5 @@
 package io.trainyard.data.forecast;
 
-import java.util.stream.IntStream;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.ReasonCode;
@@ -17,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * What the network of a forecast learns: the past of a series at some origin, with one later value

@@ -64,6 +64,7 @@ final class Scalings {
     return new NumberLabel(
         scaling.level(),
         new NumberLabel.Levels(lowest, highest, scaling.level(), scaling.spread()),
-        new NumberLabel.Targets(lowest, highest, null, scaling.level(), scaling.spread() * Math.max(1, size)));
+        new NumberLabel.Targets(
+            lowest, highest, null, scaling.level(), scaling.spread() * Math.max(1, size)));
   }
 }

@@ -34,17 +34,46 @@ record Backtests(ForecastPreparation model, Members members, Runnable step) {
   /** The oldest first. */
   List<Backtest> run(List<Series> all) {
     List<Series> tested = sample(all);
+    List<Start> starts =
+        LongStream.of(origins(tested))
+            .boxed()
+            .flatMap(origin -> tested.stream().map(one -> start(one, origin)))
+            .filter(Start::canBeJudged)
+            .toList();
     List<Backtest> done = new ArrayList<>();
-    for (long origin : origins(tested)) {
-      Map<String, Double> weights = MemberWeights.of(members, done, origin);
-      List<Series> known = tested.stream().filter(one -> canBeTested(one, origin)).toList();
-      for (int from = 0; from < known.size(); from += AT_ONCE) {
-        done.addAll(
-            run(known.subList(from, Math.min(known.size(), from + AT_ONCE)), origin, weights));
-        step.run();
-      }
+    // Several origins at once, so that a single series has work for all threads, too.
+    for (int from = 0; from < starts.size(); from += AT_ONCE) {
+      run(starts.subList(from, Math.min(starts.size(), from + AT_ONCE)), done);
+      step.run();
     }
     return done;
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // They are never compared.
+  private record Start(Series past, double[] actual) {
+    boolean canBeJudged() {
+      return past.known().findAny().isPresent()
+          && DoubleStream.of(actual).anyMatch(Double::isFinite);
+    }
+  }
+
+  private Start start(Series series, long origin) {
+    return new Start(
+        series.before(origin, model.source(), model.horizon()),
+        LongStream.range(origin, origin + model.horizon()).mapToDouble(series::valueAt).toArray());
+  }
+
+  private void run(List<Start> starts, List<Backtest> done) {
+    List<Series> pasts = starts.stream().map(Start::past).toList();
+    List<Map<String, double[]>> forecasts = members.forecast(pasts);
+    List<double[]> baselines = LastSeason.of(model).forecast(pasts);
+    for (int i = 0; i < starts.size(); i++) {
+      Series past = pasts.get(i);
+      double[] mean =
+          Members.mean(past, forecasts.get(i), MemberWeights.of(members, done, past.end()));
+      done.add(
+          new Backtest(past, starts.get(i).actual(), forecasts.get(i), mean, baselines.get(i)));
+    }
   }
 
   /** Evenly through the series, from the largest values to the smallest. */
@@ -75,37 +104,6 @@ record Backtests(ForecastPreparation model, Members members, Runnable step) {
         Math.min(room + 1, Math.min(MOST_ORIGINS, MOST_FORECASTS / Math.max(1, tested.size())));
     return LongStream.range(0, count)
         .map(i -> model.cutoff() + i * room / Math.max(1, count - 1))
-        .toArray();
-  }
-
-  private boolean canBeTested(Series series, long origin) {
-    return past(series, origin).known().findAny().isPresent()
-        && DoubleStream.of(actual(series, origin)).anyMatch(Double::isFinite);
-  }
-
-  private List<Backtest> run(List<Series> some, long origin, Map<String, Double> weights) {
-    List<Series> pasts = some.stream().map(one -> past(one, origin)).toList();
-    List<Map<String, double[]>> forecasts = members.forecast(pasts);
-    List<double[]> baselines = LastSeason.of(model).forecast(pasts);
-    return IntStream.range(0, some.size())
-        .mapToObj(
-            i ->
-                new Backtest(
-                    pasts.get(i),
-                    actual(some.get(i), origin),
-                    forecasts.get(i),
-                    Members.mean(pasts.get(i), forecasts.get(i), weights),
-                    baselines.get(i)))
-        .toList();
-  }
-
-  private Series past(Series series, long origin) {
-    return series.before(origin, model.source(), model.horizon());
-  }
-
-  private double[] actual(Series series, long origin) {
-    return LongStream.range(origin, origin + model.horizon())
-        .mapToDouble(series::valueAt)
         .toArray();
   }
 }

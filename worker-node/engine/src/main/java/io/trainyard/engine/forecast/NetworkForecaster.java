@@ -25,7 +25,9 @@ record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, floa
   private double[] forecast(PastFeatures.Past past) {
     float[][] answers =
         network.apply(IntStream.range(0, model.horizon()).mapToObj(past::features).toList());
-    return Stream.of(answers).mapToDouble(answer -> past.level().value(relative(answer[0]))).toArray();
+    return Stream.of(answers)
+        .mapToDouble(answer -> past.level().value(relative(answer[0])))
+        .toArray();
   }
 
   private double relative(float target) {

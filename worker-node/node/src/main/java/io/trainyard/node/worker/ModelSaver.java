@@ -68,6 +68,8 @@ final class ModelSaver {
             job,
             finished,
             control);
+    boolean backtested = provenance.kind().wholeTables().isPresent();
+    double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
     Optional<Assessment> assessment = judged.assessment();
     TrainedModel assessed =
         assessment.map(found -> ModelAssessor.attach(judged.model(), found)).orElse(judged.model());
@@ -82,7 +84,11 @@ final class ModelSaver {
             model,
             finished,
             judged.testErrors(),
-            seconds(finished.phaseTimes(), loadSeconds, saveSeconds));
+            seconds(
+                finished.phaseTimes(),
+                loadSeconds,
+                backtestSeconds,
+                saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
     return result.withAssessment(WeakerModel.mark(known, attemptSpec));
   }
@@ -113,7 +119,8 @@ final class ModelSaver {
         /* findings= */ List.of());
   }
 
-  private static PhaseTimes seconds(PhaseTimes times, double load, double save) {
-    return new PhaseTimes(load + times.load(), times.train(), times.validate(), times.test(), save);
+  private static PhaseTimes seconds(PhaseTimes times, double load, double test, double save) {
+    return new PhaseTimes(
+        load + times.load(), times.train(), times.validate(), times.test() + test, save);
   }
 }

@@ -44,6 +44,14 @@ public enum DatasetKind {
     return key;
   }
 
+  /**
+   * Whether the items are examples that were made from the user's rows, so that neither their shape
+   * nor the range of their label says anything about these.
+   */
+  public boolean makesExamples() {
+    return this == FORECAST;
+  }
+
   /** Empty if the shape of an item says enough. */
   public Optional<Axes> axes() {
     return Optional.ofNullable(axes);
