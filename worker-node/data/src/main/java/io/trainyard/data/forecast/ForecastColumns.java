@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The columns of a table that have the time, the label and the ids of its series. */
 record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List<TableColumn> ids) {
+  /** With a unit at most: "time studied" and "year built" are properties of independent rows. */
   private static final Pattern TIME_NAME =
       Pattern.compile(
-          "(?i)(date|time|timestamp|datetime|zeit|datum|year|month|ds|jahr|monat)([ _(].*)?");
+          "(?i)(date|time[ _]?(stamp|step|point|index)?|datetime|zeit|zeitstempel|datum|year|month"
+              + "|ds|jahr|monat)([ _]?(s|secs?|seconds|ms|millis|us|ns|utc))? ?([(\\[].*)?");
 
   /** Throws INVALID_DATASET that names the option which decides. */
   static ForecastColumns of(TableHead head, UploadOptions options) throws IOException {
@@ -41,10 +43,12 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
     List<TableColumn> others = new ArrayList<>(wanted(head, options));
     others.remove(time);
     others.removeAll(given);
-    TableColumn label = label(head, options.label(), time, others);
+    Observations.Cell times =
+        new Observations.Cell(time.index(), TimeCells.parser(timeFormat(head, time, options)));
+    TableColumn label = label(head, options.label(), times, others);
     others.remove(label);
     return new ForecastColumns(
-        head, time, label, given.isEmpty() ? IdDetection.find(head, time, others) : given);
+        head, time, label, given.isEmpty() ? IdDetection.find(head, times, others) : given);
   }
 
   /** The first column of dates, or else one of years or of numbers that is named like a time. */
@@ -99,13 +103,17 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
   }
 
   private static TableColumn label(
-      TableHead head, @Nullable String asked, TableColumn time, List<TableColumn> others)
+      TableHead head, @Nullable String asked, Observations.Cell time, List<TableColumn> others)
       throws IOException {
     List<TableColumn> numbers =
         new ArrayList<>(
             (asked == null ? others.stream() : Stream.of(named(head, "label", asked)))
-                .filter(column -> column.use() == ColumnUse.NUMBER && !column.equals(time))
+                .filter(
+                    column -> column.use() == ColumnUse.NUMBER && column.index() != time.column())
                 .toList());
+    if (numbers.stream().anyMatch(column -> column.profile().varies())) {
+      numbers.removeIf(column -> !column.profile().varies());
+    }
     if (numbers.size() > 1) {
       numbers.removeAll(IdDetection.find(head, time, others));
     }
@@ -128,9 +136,12 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
    * How the times are written. If all dates fit both orders, as 1/2/2024 does, the right one leaves
    * fewer steps empty.
    */
-  NumericColumnFormat timeFormat(UploadOptions options) {
+  static NumericColumnFormat timeFormat(TableHead head, TableColumn time, UploadOptions options) {
     NumericColumnFormat found = time.syntax();
-    if (found == null || found == NumericColumnFormat.TIME || found == NumericColumnFormat.YES_NO) {
+    if (found == null
+        || found == NumericColumnFormat.TIME
+        || found == NumericColumnFormat.YES_NO
+        || head.cells(time).allMatch(TimeCells::isCompactMonth)) {
       return NumericColumnFormat.DATE_YEAR_FIRST;
     }
     boolean dayFirst = found == NumericColumnFormat.DATE_DAY_FIRST;
@@ -138,11 +149,11 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
         dayFirst ? NumericColumnFormat.DATE_MONTH_FIRST : NumericColumnFormat.DATE_DAY_FIRST;
     boolean open =
         options.dayFirst() == null && (dayFirst || found == NumericColumnFormat.DATE_MONTH_FIRST);
-    return open && steps(other) < steps(found) ? other : found;
+    return open && steps(head, time, other) < steps(head, time, found) ? other : found;
   }
 
   /** How many steps the first rows span; the most if one of them cannot be read. */
-  private long steps(NumericColumnFormat format) {
+  private static long steps(TableHead head, TableColumn time, NumericColumnFormat format) {
     CellParser parser = TimeCells.parser(format);
     CellParser usual = TimeCells.parser(Objects.requireNonNull(time.syntax()));
     double[] times =

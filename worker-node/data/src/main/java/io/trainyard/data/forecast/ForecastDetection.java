@@ -30,9 +30,8 @@ public final class ForecastDetection {
         ForecastColumns.wanted(head, UploadOptions.NONE).stream()
             .filter(column -> head.distinct(column) > 1 || column.profile().varies())
             .toList();
-    TableColumn time = ForecastColumns.findTime(head).orElse(null);
-    return columns.size() == 2
-        && time != null
+    TableColumn time = columns.size() == 2 ? ForecastColumns.findTime(head).orElse(null) : null;
+    return time != null
         && columns.contains(time)
         && (ForecastColumns.hasDates(head, time) || head.isOrdered(time, 1))
         && columns.stream().anyMatch(column -> !column.equals(time) && isQuantity(head, column));
@@ -57,16 +56,14 @@ public final class ForecastDetection {
   public static Optional<DataWarning> hint(TableHead head, UploadOptions options, String label) {
     return ForecastColumns.findTime(head)
         .filter(time -> ForecastColumns.hasDates(head, time))
-        .flatMap(time -> hint(new ForecastColumns(head, time, time, List.of()), options, label));
+        .flatMap(time -> hint(head, time, options, label));
   }
 
   private static Optional<DataWarning> hint(
-      ForecastColumns columns, UploadOptions options, String label) {
-    CellParser parser = TimeCells.parser(columns.timeFormat(options));
+      TableHead head, TableColumn time, UploadOptions options, String label) {
+    CellParser parser = TimeCells.parser(ForecastColumns.timeFormat(head, time, options));
     double[] times =
-        columns
-            .head()
-            .cells(columns.time())
+        head.cells(time)
             .mapToDouble(parser::parse)
             .filter(Double::isFinite)
             .sorted()
@@ -85,7 +82,7 @@ public final class ForecastDetection {
             DataWarning.of(
                 ImportNote.LOOKS_LIKE_FORECAST,
                 proposed,
-                columns.time().name(),
+                time.name(),
                 horizon,
                 step.word()));
   }

@@ -6,7 +6,6 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
-import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
@@ -15,6 +14,7 @@ import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
@@ -37,7 +37,7 @@ public final class ForecastReader {
   private ForecastReader(TableHead head, UploadOptions options) throws IOException {
     this.options = options;
     this.columns = ForecastColumns.of(head, options);
-    this.timeFormat = columns.timeFormat(options);
+    this.timeFormat = ForecastColumns.timeFormat(head, columns.time(), options);
     this.inputs = InputColumns.of(columns, options);
   }
 
@@ -54,15 +54,25 @@ public final class ForecastReader {
 
   private ParsedDataset read() throws IOException {
     Observations rows = Observations.read(columns.head().table(), layout());
+    rows.dropStrayTimes();
     StepDetection detection = new StepDetection(rows.timesOfSeries());
     TimeStep step = TimeCells.isNumber(timeFormat) ? ofNumbers(detection) : detection.ofDates();
     SeriesGrid grid = new SeriesGrid(rows, step);
     ForecastSource source = source(rows, grid);
-    List<Series> all = grid.series(source.sums()).stream().filter(one -> one.length() > 0).toList();
-    int horizon = horizon(all, step, source, grid);
-    Examples examples = Examples.of(all, source, step, horizon, Horizons.cutoff(all, horizon));
-    ForecastPreparation preparation = examples.preparation(history(all, source, horizon));
-    return new ForecastSummary(columns, preparation, all).dataset(examples, rows, grid);
+    List<Series> found = grid.series(source.sums());
+    List<Series> all = found.stream().filter(one -> one.length() > 0).toList();
+    int horizon = horizon(all, step);
+    int stored = storedSteps(all, source, horizon);
+    Examples examples =
+        Examples.of(all, source, step, horizon, Horizons.cutoff(all, horizon, stored));
+    ForecastPreparation preparation =
+        examples.preparation(
+            all.stream()
+                .map(one -> one.before(one.end(), source, horizon, stored).stored())
+                .toList());
+    List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, rows, grid));
+    notes.addAll(ForecastSummary.aboutShortSeries(found));
+    return new ForecastSummary(columns, preparation, all).dataset(examples, notes);
   }
 
   private static TimeStep ofNumbers(StepDetection detection) {
@@ -96,7 +106,7 @@ public final class ForecastReader {
         InputColumns.describe(inputs, rows, grid));
   }
 
-  private int horizon(List<Series> all, TimeStep step, ForecastSource source, SeriesGrid grid) {
+  private int horizon(List<Series> all, TimeStep step) {
     long values = all.stream().mapToLong(one -> one.known().count()).max().orElse(0);
     if (values < Horizons.FEWEST_VALUES) {
       throw DatasetErrors.invalidFile(
@@ -106,14 +116,11 @@ public final class ForecastReader {
     if (asked != null && asked > values) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_TOO_FAR, asked, values);
     }
-    boolean planned = !source.inputColumns(true).isEmpty() && grid.futureSteps() > 0;
-    return asked != null
-        ? asked
-        : planned ? (int) Math.min(values, grid.futureSteps()) : Horizons.usual(step, values);
+    return asked != null ? asked : Horizons.usual(step, values);
   }
 
   /** With many series, each keeps only its latest values. */
-  private static List<SeriesHistory> history(List<Series> all, ForecastSource source, int horizon) {
+  private static int storedSteps(List<Series> all, ForecastSource source, int horizon) {
     long room = MAX_STORED / all.size() / (1 + source.inputs().size());
     long kept = room - (source.inputs().isEmpty() ? 0 : horizon);
     if (kept < 2L * horizon && all.stream().anyMatch(one -> one.length() > kept)) {
@@ -121,9 +128,6 @@ public final class ForecastReader {
           "horizon", ReasonCode.FORECAST_TOO_MANY_SERIES, all.size(), Math.max(1, room / 3));
     }
     // Backtests start a few horizons before the end, and need their own past.
-    int context = (int) Math.min(kept, Series.CONTEXT + 8L * horizon);
-    return all.stream()
-        .map(one -> one.before(one.end(), source, horizon, context).stored())
-        .toList();
+    return (int) Math.min(kept, Series.CONTEXT + 8L * horizon);
   }
 }

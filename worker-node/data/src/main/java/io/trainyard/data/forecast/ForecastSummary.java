@@ -18,12 +18,14 @@ import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Says how a table of series was read. */
 record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, List<Series> series) {
   private static final int NAMED = 10;
 
-  ParsedDataset dataset(Examples examples, Observations rows, SeriesGrid grid) {
+  ParsedDataset dataset(Examples examples, List<String> aboutValues) {
     ForecastData data = new ForecastData(forecast);
     SplitAssignment splits = examples.splits();
     long tested = splits.size(Split.TEST);
@@ -41,14 +43,14 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
         data.ownSamples(),
         0,
         List.of(),
-        notes(rows, grid),
+        notes(aboutValues),
         forecast,
         columns.head().columns().stream().map(this::preview).toList(),
         new Arrangement(splits, Optional.empty(), List.of(), List.of(), List.of()),
         () -> {});
   }
 
-  private List<String> notes(Observations rows, SeriesGrid grid) {
+  private List<String> notes(List<String> aboutValues) {
     ForecastSource source = forecast.source();
     List<String> notes = new ArrayList<>(List.of(what()));
     if (series.size() > 1) {
@@ -56,7 +58,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
           ImportNote.FORECAST_SERIES.sentence(series.size(), Words.all(source.idColumns(), "and")));
     }
     notes.addAll(columns.head().table().text().warnings());
-    notes.addAll(aboutRows(source, rows, grid));
+    notes.addAll(aboutValues);
     columnNote(ImportNote.FORECAST_KNOWN_INPUTS, true).ifPresent(notes::add);
     columnNote(ImportNote.FORECAST_PAST_INPUTS, false).ifPresent(notes::add);
     long tested = series.stream().mapToLong(Series::end).max().orElseThrow() - forecast.cutoff();
@@ -93,6 +95,30 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
       notes.add(ImportNote.FORECAST_ROWS_SKIPPED.sentence(rows.skipped(), source.timeColumn()));
     }
     return notes;
+  }
+
+  /** Names the series that get no forecast, or a rough one. */
+  static List<String> aboutShortSeries(List<Series> all) {
+    return Stream.of(
+            seriesNote(ImportNote.FORECAST_WITHOUT_VALUES, all, values -> values == 0),
+            seriesNote(
+                ImportNote.FORECAST_FEW_VALUES,
+                all,
+                values -> values > 0 && values < Horizons.FEWEST_VALUES))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<String> seriesNote(
+      ImportNote note, List<Series> all, LongPredicate values) {
+    List<String> names =
+        all.stream()
+            .filter(one -> values.test(one.known().count()))
+            .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(note.sentence(Words.some(names, NAMED)));
   }
 
   private Optional<String> columnNote(ImportNote note, boolean known) {

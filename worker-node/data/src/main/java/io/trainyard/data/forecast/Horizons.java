@@ -48,8 +48,11 @@ final class Horizons {
 
   /**
    * See {@link ForecastPreparation#cutoff}. Backtests take a fifth, or a third of a short history.
+   *
+   * @param stored how many steps of a series the model keeps; backtests have no others, and need
+   *     half of them as their past
    */
-  static long cutoff(List<Series> all, int horizon) {
+  static long cutoff(List<Series> all, int horizon, int stored) {
     long[] ends =
         all.stream()
             .filter(one -> one.length() >= FEWEST_VALUES)
@@ -62,6 +65,9 @@ final class Horizons {
         Math.max(
             (long) horizon * (all.size() <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY),
             FEWEST_TESTED / all.size());
-    return end - Math.min(wanted, Math.max(Math.min(horizon, steps / 3), steps / 5));
+    return end
+        - Math.min(
+            Math.min(wanted, Math.max(horizon, stored / 2)),
+            Math.max(Math.min(horizon, steps / 3), steps / 5));
   }
 }

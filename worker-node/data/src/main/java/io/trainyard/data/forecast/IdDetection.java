@@ -1,17 +1,19 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ColumnUse;
-import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,22 +23,31 @@ import java.util.stream.Stream;
  */
 final class IdDetection {
   private static final int TIMES = 40;
-  private static final int MAX_ROWS = 200_000;
+  private static final int MAX_ROWS = 3 * Observations.MAX_SERIES;
   private static final int MAX_CANDIDATES = 8;
   private static final int MAX_COLUMNS = 3;
 
   /** The change to winter time repeats an hour, and people repeat a row. */
   private static final double UNIQUE = 0.95;
 
-  /** All rows of some times: the time, then the cells of the candidates. */
-  private final List<List<String>> rows = new ArrayList<>();
+  /** Series begin and end, so one sample has the first times, one the last and one any of them. */
+  private static final List<DoubleUnaryOperator> RANKS =
+      List.of(time -> time, time -> -time, time -> new SplittableRandom((long) time).nextDouble());
 
-  private final Map<String, Integer> rowsOfTime = new HashMap<>();
+  private final DoubleUnaryOperator rank;
 
-  private IdDetection() {}
+  /** All rows of the times with the lowest ranks: the cells of the candidates. */
+  private final NavigableMap<Double, List<List<String>>> rowsByRank = new TreeMap<>();
+
+  private double rankLimit = Double.POSITIVE_INFINITY;
+  private int rows;
+
+  private IdDetection(DoubleUnaryOperator rank) {
+    this.rank = rank;
+  }
 
   /** Empty for one series, and if no columns do it. */
-  static List<TableColumn> find(TableHead head, TableColumn time, List<TableColumn> others)
+  static List<TableColumn> find(TableHead head, Observations.Cell time, List<TableColumn> others)
       throws IOException {
     List<TableColumn> candidates =
         others.stream()
@@ -45,49 +56,67 @@ final class IdDetection {
             .sorted(Comparator.comparing(column -> column.use() == ColumnUse.NUMBER))
             .limit(MAX_CANDIDATES)
             .toList();
-    IdDetection sample = new IdDetection();
-    if (!candidates.isEmpty()) {
-      sample.read(head.table(), time, candidates);
+    if (candidates.isEmpty()) {
+      return List.of();
     }
-    return IntStream.range(0, 1 << candidates.size())
-        .filter(set -> Integer.bitCount(set) <= MAX_COLUMNS)
-        .boxed()
-        .sorted(Comparator.comparingInt(Integer::bitCount))
-        .filter(sample::tellsApart)
-        .findFirst()
-        .map(set -> chosen(set, candidates, 0))
-        .orElse(List.of())
+    List<IdDetection> samples = RANKS.stream().map(IdDetection::new).toList();
+    try (DataRows all = head.table().rows((line, cells) -> {})) {
+      for (Row row = new Row(); all.read(row); ) {
+        double at = time.of(row);
+        for (IdDetection sample : samples) {
+          sample.offer(at, row, candidates);
+        }
+      }
+    }
+    return samples.stream()
+        .map(sample -> chosen(sample.fewest(candidates.size()), candidates))
+        .max(Comparator.comparingInt(List::size))
+        .orElseThrow()
         .stream()
         .sorted(Comparator.comparingInt(TableColumn::index))
         .toList();
   }
 
-  private void read(ProfiledTable table, TableColumn time, List<TableColumn> candidates)
-      throws IOException {
-    try (DataRows all = table.rows((line, cells) -> {})) {
-      Row row = new Row();
-      while (rows.size() < MAX_ROWS && all.read(row)) {
-        String at = row.cell(time.index()).toString();
-        if (rowsOfTime.size() < TIMES || rowsOfTime.containsKey(at)) {
-          rowsOfTime.merge(at, 1, Integer::sum);
-          Stream<String> cells = candidates.stream().map(one -> row.cell(one.index()).toString());
-          rows.add(Stream.concat(Stream.of(at), cells).toList());
-        }
-      }
+  private void offer(double time, Row row, List<TableColumn> candidates) {
+    double own = rank.applyAsDouble(time);
+    if (Double.isNaN(time) || own >= rankLimit) {
+      return;
+    }
+    rowsByRank
+        .computeIfAbsent(own, unused -> new ArrayList<>())
+        .add(candidates.stream().map(one -> row.cell(one.index()).toString().strip()).toList());
+    rows++;
+    if (rowsByRank.size() > TIMES || rows > MAX_ROWS) {
+      rankLimit = rowsByRank.lastKey();
+      rows -= rowsByRank.pollLastEntry().getValue().size();
     }
   }
 
-  private boolean tellsApart(int set) {
-    int busiest = rowsOfTime.values().stream().mapToInt(Integer::intValue).max().orElse(1);
-    long series = rows.stream().map(row -> chosen(set, row, 1)).distinct().count();
-    return series <= 1.5 * busiest
-        && rows.stream().map(row -> chosen(set << 1 | 1, row, 0)).distinct().count()
-            >= UNIQUE * rows.size();
+  /** A set of candidates has a bit for each. */
+  private int fewest(int candidates) {
+    return IntStream.range(0, 1 << candidates)
+        .filter(set -> Integer.bitCount(set) <= MAX_COLUMNS)
+        .boxed()
+        .sorted(Comparator.comparingInt(Integer::bitCount))
+        .filter(this::tellsApart)
+        .findFirst()
+        .orElse(0);
   }
 
-  private static <T> List<T> chosen(int set, List<T> all, int from) {
-    return IntStream.range(from, all.size())
-        .filter(i -> (set >> (i - from) & 1) == 1)
+  private boolean tellsApart(int set) {
+    Collection<List<List<String>>> times = rowsByRank.values();
+    int busiest = times.stream().mapToInt(List::size).max().orElse(1);
+    return distinct(set, times.stream().flatMap(List::stream)) <= 1.5 * busiest
+        && times.stream().mapToLong(one -> distinct(set, one.stream())).sum() >= UNIQUE * rows;
+  }
+
+  private static long distinct(int set, Stream<List<String>> rows) {
+    return rows.map(row -> chosen(set, row)).distinct().count();
+  }
+
+  private static <T> List<T> chosen(int set, List<T> all) {
+    return IntStream.range(0, all.size())
+        .filter(i -> ((set >> i) & 1) == 1)
         .mapToObj(all::get)
         .toList();
   }

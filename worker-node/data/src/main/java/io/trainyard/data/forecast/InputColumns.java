@@ -67,10 +67,14 @@ final class InputColumns {
             : text -> text.toString().strip().equalsIgnoreCase(word) ? 1 : 0);
   }
 
-  /** A column is known in advance if rows after the last values have it. */
+  /**
+   * A column is known in advance if rows after the last values have it. Most series must have such
+   * rows: that one has lost its latest values says nothing about the future.
+   */
   static List<ForecastSource.Input> describe(
       List<Candidate> candidates, Observations rows, SeriesGrid grid) {
-    int[] future = IntStream.range(0, rows.rows()).filter(grid::isFuture).toArray();
+    int[] future =
+        IntStream.range(0, grid.plansAhead() ? rows.rows() : 0).filter(grid::isFuture).toArray();
     Set<String> known = new HashSet<>();
     for (int i = 0; i < candidates.size(); i++) {
       int input = i;

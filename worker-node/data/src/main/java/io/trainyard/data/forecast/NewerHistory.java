@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The series from which a model forecasts, and what a person should know about them.
@@ -51,11 +51,22 @@ public record NewerHistory(List<Series> series, List<String> notes) {
           own.stream().collect(Collectors.toMap(Series::id, one -> one, (one, again) -> one));
       List<Series> joined =
           grid.series(model.source().sums()).stream()
-              .map(
-                  given -> byId.containsKey(given.id()) ? given.after(byId.get(given.id())) : given)
+              .map(given -> joined(given, byId.get(given.id()), model.source(), grid))
               .toList();
       return checked(model, joined, ForecastSummary.aboutRows(model.source(), rows, grid));
     }
+  }
+
+  private static Series joined(
+      Series given, @Nullable Series own, ForecastSource source, SeriesGrid grid) {
+    if (own == null) {
+      return given;
+    }
+    Series joined = given.after(own);
+    // A product that has one receipt in a week of rows was not sold on the other days.
+    return source.sums() && given.length() > 0 && grid.end() - joined.end() < joined.length()
+        ? joined.withZeros(grid.start(), grid.end())
+        : joined;
   }
 
   private static Observations.Layout layout(ForecastSource source, ProfiledTable table) {
@@ -115,25 +126,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
           ErrorCode.INVALID_ITEM,
           CodedReason.of(ReasonCode.FORECAST_NO_VALUES, model.source().label()));
     }
-    note(ImportNote.FORECAST_WITHOUT_VALUES, all, values -> values == 0).ifPresent(notes::add);
-    note(ImportNote.FORECAST_FEW_VALUES, usable, values -> values < Horizons.FEWEST_VALUES)
-        .ifPresent(notes::add);
+    notes.addAll(ForecastSummary.aboutShortSeries(all));
     List<String> unplanned = unplanned(model, usable);
     if (!unplanned.isEmpty()) {
       notes.add(ImportNote.FORECAST_INPUTS_MISSING.sentence(Words.some(unplanned, NAMED)));
     }
     return new NewerHistory(usable, notes);
-  }
-
-  private static Optional<String> note(ImportNote note, List<Series> all, LongPredicate values) {
-    List<String> names =
-        all.stream()
-            .filter(one -> values.test(one.known().count()))
-            .map(one -> one.id().isEmpty() ? "-" : String.join(" ", one.id()))
-            .toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(note.sentence(Words.some(names, NAMED)));
   }
 
   /** The columns that should be known in advance, but end before the horizon does. */

@@ -8,15 +8,18 @@ import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The rows of a table of series as numbers, in the order of the file. */
 final class Observations {
-  /** 64 MB as floats; a time counts twice. */
+  /** 96 MB. Besides its inputs, a row has four: its series, its value, and its time as two. */
   static final long MAX_CELLS = 24_000_000;
 
   static final int MAX_SERIES = 20_000;
@@ -98,11 +101,49 @@ final class Observations {
     rows++;
   }
 
+  /**
+   * Leaves out the few rows that are further from the others than these span, as after a slip in
+   * the year. One of them would be the end of its series, or the start of a long gap.
+   */
+  void dropStrayTimes() {
+    int stride = 1 + rows / ROWS_FOR_STEP;
+    double[] sorted =
+        IntStream.range(0, rows / stride).mapToDouble(i -> times[i * stride]).sorted().toArray();
+    if (sorted.length < Horizons.FEWEST_VALUES) {
+      return;
+    }
+    int few = 1 + sorted.length / 100;
+    double span = sorted[sorted.length - 1 - few] - sorted[few];
+    double middle = sorted[few] + span / 2;
+    IntPredicate near = row -> span == 0 || Math.abs(times[row] - middle) <= 1.5 * span;
+    // A whole series may lie in another period.
+    BitSet seriesNear = new BitSet();
+    IntStream.range(0, rows).filter(near).forEach(row -> seriesNear.set(series[row]));
+    keep(row -> near.test(row) || !seriesNear.get(series[row]));
+  }
+
+  private void keep(IntPredicate wanted) {
+    int kept = 0;
+    for (int row = 0; row < rows; row++) {
+      if (wanted.test(row)) {
+        times[kept] = times[row];
+        series[kept] = series[row];
+        values[kept] = values[row];
+        for (float[] input : inputs) {
+          input[kept] = input[row];
+        }
+        kept++;
+      }
+    }
+    skipped += rows - kept;
+    rows = kept;
+  }
+
   int rows() {
     return rows;
   }
 
-  /** Rows without a readable time, or with another number of cells. */
+  /** Rows without a readable time, with a stray one, or with another number of cells. */
   long skipped() {
     return skipped;
   }

@@ -90,6 +90,15 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, older.first, Arrays.copyOf(all, (int) (end - older.first)), joined);
   }
 
+  /** Ends at {@code end}, and has 0 instead of each gap from {@code start} on. */
+  Series withZeros(long start, long end) {
+    float[] all = part(values, 0, end - first);
+    for (int i = 0; i < all.length; i++) {
+      all[i] = first + i >= start && Float.isNaN(all[i]) ? 0 : all[i];
+    }
+    return new Series(id, first, all, inputs);
+  }
+
   /** The newer numbers from their position on, and the older ones wherever those have none. */
   private static float[] joined(float[] older, float[] newer, long position) {
     float[] all = part(older, 0, Math.max(older.length, position + newer.length));

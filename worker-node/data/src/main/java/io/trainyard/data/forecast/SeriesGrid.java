@@ -91,11 +91,20 @@ final class SeriesGrid {
     return step.indexOf(rows.time(row)) > last[rows.series(row)];
   }
 
-  /** How many steps the rows usually go beyond the values. */
-  int futureSteps() {
-    long[] ahead = IntStream.range(0, last.length).mapToLong(i -> lastRow[i] - last[i]).toArray();
-    Arrays.sort(ahead);
-    return (int) ahead[ahead.length / 2];
+  /** Whether most series have rows after their last value. */
+  boolean plansAhead() {
+    return 2 * IntStream.range(0, last.length).filter(i -> lastRow[i] > last[i]).count()
+        > last.length;
+  }
+
+  /** The first step of any series. */
+  long start() {
+    return LongStream.of(first).min().orElseThrow();
+  }
+
+  /** The step after the last value of any series. */
+  long end() {
+    return LongStream.of(last).max().orElseThrow() + 1;
   }
 
   /** In the order of their first rows. See {@link ForecastSource#sums}. */
@@ -105,7 +114,7 @@ final class SeriesGrid {
         IntStream.range(0, rows.inputs())
             .mapToObj(input -> merged(row -> rows.input(input, row), lastRow, false))
             .toList();
-    long end = LongStream.of(last).max().orElseThrow() + 1;
+    long end = end();
     List<List<String>> ids = rows.ids();
     List<Series> all = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {

@@ -4,9 +4,12 @@ import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.forecast.TimeStep.Unit;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -65,7 +68,8 @@ record StepDetection(List<double[]> times) {
     long[] days = dates().mapToLong(LocalDate::getDayOfMonth).sorted().toArray();
     long usual = days[days.length / 2];
     int day = usual >= 30 ? TimeStep.LAST_DAY : (int) usual;
-    return new TimeStep(Unit.MONTH, commonCount(distances(Unit.MONTH)), anchor(Unit.MONTH), day);
+    int count = commonCount(distances(Unit.MONTH));
+    return new TimeStep(Unit.MONTH, count, anchor(Unit.MONTH, count), day);
   }
 
   private TimeStep ofSeconds(long[] seconds) {
@@ -87,11 +91,23 @@ record StepDetection(List<double[]> times) {
   }
 
   private TimeStep step(Unit unit, int count) {
-    return new TimeStep(unit, count, anchor(unit), 1);
+    return new TimeStep(unit, count, anchor(unit, count), 1);
   }
 
-  private long anchor(Unit unit) {
-    return TimeStep.unitsOf(unit, all().max().orElseThrow());
+  /** The latest time that lies on the steps; the last row may be of a week that has not ended. */
+  private long anchor(Unit unit, int count) {
+    return all()
+        .mapToObj(time -> TimeStep.unitsOf(unit, time))
+        .collect(
+            Collectors.groupingBy(
+                units -> Math.floorMod(units, count), Collectors.summarizingLong(Long::longValue)))
+        .values()
+        .stream()
+        .max(
+            Comparator.comparingLong(LongSummaryStatistics::getCount)
+                .thenComparingLong(LongSummaryStatistics::getMax))
+        .orElseThrow()
+        .getMax();
   }
 
   /** The usual distance if most others are its multiples, and otherwise 1. */

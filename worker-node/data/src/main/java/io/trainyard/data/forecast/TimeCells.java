@@ -13,6 +13,7 @@ final class TimeCells {
       Pattern.compile("(?i)(?<=:\\d\\d)([.,]\\d+)? ?(z|(utc|gmt)?[+-]\\d\\d?(:?\\d\\d)?|utc|gmt)$");
   private static final Pattern QUARTER =
       Pattern.compile("(?i)(\\d{4})[ /-]?q([1-4])|q([1-4])[ /-]?(\\d{4})");
+  private static final Pattern COMPACT_MONTH = Pattern.compile("(19|20)\\d\\d(0[1-9]|1[0-2])");
 
   private TimeCells() {}
 
@@ -23,6 +24,9 @@ final class TimeCells {
       return usual;
     }
     return cell -> {
+      if (isCompactMonth(cell)) {
+        return startOf(Integer.parseInt(cell, 0, 4, 10), Integer.parseInt(cell, 4, 6, 10));
+      }
       // Shops and offices follow the local clock, and midnight in Berlin is not the day before.
       double time = usual.parse(cell.length() > 10 ? ZONE.matcher(cell).replaceFirst("") : cell);
       return Double.isNaN(time) ? quarter(cell) : time;
@@ -34,6 +38,11 @@ final class TimeCells {
         || format == NumericColumnFormat.DECIMAL_COMMA;
   }
 
+  /** Such as 202612, which 202701 follows. */
+  static boolean isCompactMonth(CharSequence cell) {
+    return cell.length() == 6 && COMPACT_MONTH.matcher(cell).matches();
+  }
+
   /** The start of a quarter such as 2026 Q1; NaN for anything else. */
   static double quarter(CharSequence cell) {
     Matcher found = QUARTER.matcher(cell);
@@ -43,6 +52,10 @@ final class TimeCells {
     boolean yearFirst = found.group(1) != null;
     int year = Integer.parseInt(found.group(yearFirst ? 1 : 4));
     int quarter = Integer.parseInt(found.group(yearFirst ? 2 : 3));
-    return (double) LocalDate.of(year, 3 * quarter - 2, 1).toEpochDay() * TimeStep.DAY_SECONDS;
+    return startOf(year, 3 * quarter - 2);
+  }
+
+  private static double startOf(int year, int month) {
+    return (double) LocalDate.of(year, month, 1).toEpochDay() * TimeStep.DAY_SECONDS;
   }
 }

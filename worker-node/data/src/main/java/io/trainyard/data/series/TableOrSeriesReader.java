@@ -4,13 +4,15 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.SplitKind;
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.forecast.ForecastDetection;
 import io.trainyard.data.forecast.ForecastReader;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableDatasetReader;
@@ -29,7 +31,18 @@ import java.util.Optional;
 public final class TableOrSeriesReader implements DataReader {
   @Override
   public boolean recognises(Upload upload) throws IOException {
-    return upload.sentAs() == Upload.SentAs.TABLE || ParquetParts.areIn(upload.file());
+    boolean table = upload.sentAs() == Upload.SentAs.TABLE || ParquetParts.areIn(upload.file());
+    if (!table) {
+      refuseHorizon(upload.options());
+    }
+    return table;
+  }
+
+  /** The option must not be ignored, or the user would get classes instead of a forecast. */
+  private static void refuseHorizon(UploadOptions options) {
+    if (options.series().horizon() != null) {
+      throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_NEEDS_ONE_TABLE);
+    }
   }
 
   @Override
@@ -37,16 +50,18 @@ public final class TableOrSeriesReader implements DataReader {
     UploadOptions options = upload.options();
     try (TableText text = TableText.open(upload.file(), upload.folder())) {
       text.checkLabel(options.label());
-      return TsFile.startsLike(text.head())
-          ? SeriesDatasetReader.read(upload)
-          : read(upload, ProfiledTable.of(text, options.delimiter(), options.header()));
+      if (TsFile.startsLike(text.head())) {
+        refuseHorizon(options);
+        return SeriesDatasetReader.read(upload);
+      }
+      return read(upload, ProfiledTable.of(text, options.delimiter(), options.header()));
     }
   }
 
   private static ParsedDataset read(Upload upload, ProfiledTable table) throws IOException {
     UploadOptions options = upload.options();
     TableHead head = TableHead.of(table, options);
-    boolean rowsWanted = options.split() == SplitKind.TIME && options.series().as() != null;
+    boolean rowsWanted = options.series().as() == SeriesOptions.ReadAs.TABLE;
     if (options.series().horizon() != null
         || (!rowsWanted && ForecastDetection.isPlainSeries(head))) {
       return ForecastReader.read(head, upload);

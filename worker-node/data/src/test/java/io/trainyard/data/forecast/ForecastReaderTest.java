@@ -14,10 +14,12 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ForecastReaderTest extends ForecastFixture {
@@ -68,6 +70,63 @@ class ForecastReaderTest extends ForecastFixture {
           .isEqualTo(Map.of("horizon", "14", "label", "sales"));
     }
     assertThat(model(table, "horizon=14").source().idColumns()).containsExactly("store");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'time_studied,score', seed=1",
+    "'Year built,price', seed=1",
+    "'year,price', as=table"
+  })
+  void aPropertyOfRowsIsNoTime(String header, String option) throws IOException {
+    String table = lines(header, 60, i -> (1900 + i * i / 40) + "," + i * 1.5);
+
+    try (ParsedDataset dataset = read(table, option, "label=2")) {
+      assertThat(dataset.kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 195})
+  void aProductWithFiveValuesIsASeriesOfItsOwn(int start) throws IOException {
+    String table =
+        lines(
+            "date,product,sales",
+            205,
+            i ->
+                MONDAY.plusDays(i < 200 ? i : start + i - 200) + (i < 200 ? ",old," : ",new,") + i);
+
+    ParsedDataset dataset = read(table, "horizon=7");
+
+    assertThat(model(dataset).history()).hasSize(2);
+    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_FEW_VALUES.sentence("new"));
+  }
+
+  @Test
+  void aConstantColumnIsNotTheLabel() throws IOException {
+    String table = lines("date,store,sales", 30, i -> MONDAY.plusDays(i) + ",1," + i);
+
+    assertThat(model(table).source().label()).isEqualTo("sales");
+  }
+
+  @Test
+  void oneSeriesWithoutItsLatestValuesMakesNoInputKnown() throws IOException {
+    String table =
+        lines(
+            "date,shop,visitors,sales",
+            120,
+            i ->
+                "%s,s%d,%d,%s"
+                    .formatted(MONDAY.plusDays(i % 40), i / 40, i * i % 97, i < 115 ? i : ""));
+
+    assertThat(model(table, "horizon=5", "label=sales").source().inputColumns(true)).isEmpty();
+  }
+
+  @Test
+  void backtestsLieInTheStoredHistory() {
+    Series series = new Series(List.of(), 0, new float[1000], List.of());
+
+    assertThat(Horizons.cutoff(List.of(series), 28, 60)).isEqualTo(970);
   }
 
   @Test
@@ -121,6 +180,8 @@ class ForecastReaderTest extends ForecastFixture {
     assertThatThrownBy(() -> read(days(7))).hasMessageContaining("has 7 values");
     assertThatThrownBy(() -> read(days(20), "horizon=21")).hasMessageContaining("21 steps");
     assertThatThrownBy(() -> read(days(20), "testShare=0.2")).hasMessageContaining("test share");
+    assertThatThrownBy(() -> read("@problemName a\n@data\n1,2,3:x\n", "horizon=2"))
+        .hasMessageContaining("in one table");
     assertThatThrownBy(() -> read(stores(), "horizon=5")).hasMessageContaining("Choose one");
     assertThatThrownBy(() -> read(lines("a,b", 20, i -> "x," + i), "horizon=2"))
         .hasMessageContaining("--time-column");

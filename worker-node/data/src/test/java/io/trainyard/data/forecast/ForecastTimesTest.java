@@ -21,6 +21,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ForecastTimesTest extends ForecastFixture {
   private static final LocalDateTime MIDNIGHT = MONDAY.atStartOfDay();
@@ -41,6 +42,7 @@ class ForecastTimesTest extends ForecastFixture {
           Map.entry("month ends", i -> YearMonth.from(MONDAY).plusMonths(i).atEndOfMonth()),
           Map.entry("months day first", i -> "1/" + (1 + i % 12) + "/" + (2024 + i / 12)),
           Map.entry("months month first", i -> (1 + i % 12) + "/1/" + (2024 + i / 12)),
+          Map.entry("compact months", i -> 202401 + i / 12 * 100 + i % 12),
           Map.entry("quarters", i -> (2010 + i / 4) + " Q" + (1 + i % 4)),
           Map.entry("years alone", i -> 1980 + i));
 
@@ -60,13 +62,14 @@ class ForecastTimesTest extends ForecastFixture {
     "month ends, month, 2027-05-31",
     "months day first, month, 2027-05-01",
     "months month first, month, 2027-05-01",
+    "compact months, month, 2027-05-01",
     "quarters, quarter, 2020-01-01",
     "years alone, year, 2020"
   })
   void findsTheStepWithoutAnyOption(String times, String word, String next) throws IOException {
     IntFunction<Object> time = Objects.requireNonNull(TIMES.get(times));
 
-    ForecastPreparation model = model(lines("when,sales", 40, i -> time.apply(i) + "," + i * i));
+    ForecastPreparation model = model(lines("date,sales", 40, i -> time.apply(i) + "," + i * i));
 
     assertThat(model.step().word()).isEqualTo(word);
     assertThat(next(model)).isEqualTo(next);
@@ -94,6 +97,22 @@ class ForecastTimesTest extends ForecastFixture {
 
     assertThat(first(model(dataset)).values()[9]).isNaN();
     assertThat(dataset.warnings()).contains(ImportNote.FORECAST_GAPS.sentence(3, 40));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2042", "2004"})
+  void aSlipInAYearIsLeftOutAndSaid(String year) throws IOException {
+    ParsedDataset dataset = read(days(40).replace("2024-01-20", year + "-01-20"));
+
+    assertThat(first(model(dataset)).length()).isEqualTo(40);
+    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_ROWS_SKIPPED.sentence(1, "date"));
+  }
+
+  @Test
+  void aWeekThatHasNotEndedDoesNotMoveTheOthers() throws IOException {
+    String weeks = lines("date,sales", 20, i -> MONDAY.plusDays(7L * i - i / 19 * 2) + "," + i);
+
+    assertThat(next(model(weeks))).isEqualTo(MONDAY.plusWeeks(20).toString());
   }
 
   @Test

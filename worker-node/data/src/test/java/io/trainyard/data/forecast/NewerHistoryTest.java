@@ -65,6 +65,25 @@ class NewerHistoryTest extends ForecastFixture {
   }
 
   @Test
+  void aProductWithOneNewReceiptWasNotSoldOnTheOtherDays() throws IOException {
+    String header = "date,product,amount";
+    String receipts = lines(header, 160, i -> MONDAY.plusDays(i / 4) + ",p" + i % 2 + "," + i);
+    ForecastPreparation model = model(receipts, "horizon=2", "idColumn=product");
+
+    NewerHistory newer =
+        newer(model, header + "\n2024-02-10,p0,1\n2024-02-11,p1,7\n2024-02-14,p0,1\n");
+
+    assertThat(newer.series().get(1).values()).hasSize(45).endsWith(0, 7, 0, 0, 0);
+  }
+
+  @Test
+  void newMonthsCanBeWrittenAsNumbers() throws IOException {
+    ForecastPreparation model = model(lines("month,sales", 12, i -> (202401 + i) + "," + i));
+
+    assertThat(newer(model, "month,sales\n202501,3\n").series().get(0).values()).hasSize(13);
+  }
+
+  @Test
   void aMissingColumnIsNamed() throws IOException {
     ForecastPreparation model = model(days(40));
 
