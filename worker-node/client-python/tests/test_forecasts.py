@@ -3,6 +3,7 @@ import pandas as pd
 import pytest
 
 import trainyard
+from trainyard import frames
 
 pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
 
@@ -24,6 +25,13 @@ def test_a_frame_of_dates_gives_a_frame_of_the_next_days(cluster):
     assert list(newer.time) == list(visitors(157).index[-7:])
     assert np.abs(newer.prediction.to_numpy() - visitors(157).visitors[-7:].to_numpy()).max() < 15
     assert "over the next 7 days" in str(model.estimate)
+
+
+def test_times_keep_their_own_clock():
+    berlin = visitors(3).tz_localize("Europe/Berlin")
+
+    for frame in (berlin, berlin.rename_axis("time").reset_index()):
+        assert list(frames.with_times(frame).time) == list(visitors(3).index)
 
 
 def test_other_models_need_items(prices):

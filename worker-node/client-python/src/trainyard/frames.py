@@ -22,13 +22,19 @@ def with_index(frame: pd.DataFrame, wanted: Iterable[object]) -> pd.DataFrame:
 
 
 def with_times(frame: pd.DataFrame, name: str = "time") -> pd.DataFrame:
-    """For a forecast, an index of dates is the column of times, unless there is another."""
+    """For a forecast, an index of dates is the column of times, unless there is another.
+
+    Times keep their own clock, because in UTC midnight in Berlin would be the day before.
+    """
     if isinstance(frame.index, pd.PeriodIndex):
         frame = frame.to_timestamp()
-    if not isinstance(frame.index, pd.DatetimeIndex):
-        return with_index(frame, frame.index.names)
-    named = frame.index.name or name
-    return frame if named in frame.columns else frame.rename_axis(named).reset_index()
+    if isinstance(frame.index, pd.DatetimeIndex) and frame.index.name is None:
+        frame = frame.rename_axis(name)
+    frame = with_index(frame, frame.index.names).copy(deep=False)
+    for place, kind in enumerate(frame.dtypes):
+        if isinstance(kind, pd.DatetimeTZDtype):
+            frame.isetitem(place, frame.iloc[:, place].dt.tz_localize(None))
+    return frame
 
 
 def column_name(column: object) -> str:

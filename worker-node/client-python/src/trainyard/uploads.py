@@ -19,6 +19,7 @@ from .rest import Json, Rest, camel_case, path
 
 Data = pd.DataFrame | str | os.PathLike[str]
 
+_FEW_NUMBERS = 5
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 _PLAIN += ["join_files", "horizon"]
@@ -47,7 +48,15 @@ def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
 
 
 def _is_one_series(frame: pd.DataFrame) -> bool:
-    return len(frame.columns) == 1 and isinstance(frame.index, pd.DatetimeIndex | pd.PeriodIndex)
+    """Times and one quantity, which the master forecasts without being asked."""
+    if len(frame.columns) == 1:
+        return isinstance(frame.index, pd.DatetimeIndex | pd.PeriodIndex)
+    others = frame.select_dtypes(exclude="datetimetz")
+    return len(frame.columns) == 2 and len(others.columns) == 1 and _is_quantity(others.iloc[:, 0])
+
+
+def _is_quantity(column: "pd.Series[Any]") -> bool:
+    return column.dtype.kind in "iuf" and column.nunique() > _FEW_NUMBERS
 
 
 def _stem(data: str | os.PathLike[str]) -> str:
