@@ -62,6 +62,7 @@ class TransferCommandsTest {
   @Test
   void exportsToANewFileOnly() throws IOException {
     exports(zip(ExportIndex.NAME));
+    cluster.on("/api/v1/models", new ModelList(List.of()));
     Path file = folder.resolve("out.zip");
     String[] words = {
       "export",

@@ -52,6 +52,11 @@ public sealed interface Preparation
     return false;
   }
 
+  /** From how many columns a model learns; null unless its items are rows. */
+  default @Nullable Integer learnedColumnCount() {
+    return null;
+  }
+
   /** What a folder stands for when a model is asked about it. */
   enum FolderUse {
     /** Each file in it is an item. */

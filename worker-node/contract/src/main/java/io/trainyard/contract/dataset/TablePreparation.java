@@ -116,6 +116,11 @@ public record TablePreparation(
   }
 
   @Override
+  public Integer learnedColumnCount() {
+    return learnedColumns().size();
+  }
+
+  @Override
   public FolderUse folderUse() {
     return hasOnlyOneText() ? FolderUse.ITEM_FILES : FolderUse.NONE;
   }

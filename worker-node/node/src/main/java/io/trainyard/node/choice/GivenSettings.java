@@ -16,15 +16,13 @@ import java.util.stream.Stream;
  * The hyperparameters that a user has given, which the choice has to respect.
  *
  * @param values by key; for one that a search varies, the text of its range
+ * @param ofTrials whether they are for the trials of a search
  */
-public record GivenSettings(Map<String, Object> values) {
-  static final GivenSettings NONE = new GivenSettings(Map.of());
-
-  /** The key of no hyperparameter: it only tells that the settings are those of trials. */
-  private static final String TRIALS = "trials";
+public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
+  static final GivenSettings NONE = new GivenSettings(Map.of(), false);
 
   public static GivenSettings of(TaskRequest request) {
-    return new GivenSettings(request.additional());
+    return new GivenSettings(request.additional(), false);
   }
 
   public static GivenSettings of(SearchRequest request) {
@@ -33,13 +31,12 @@ public record GivenSettings(Map<String, Object> values) {
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     // Trees would be the same in each trial.
     all.putIfAbsent(HyperparameterCatalog.TREES.key(), false);
-    all.put(TRIALS, true);
     request
         .space()
         .forEach(
             (name, range) ->
                 HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
-    return new GivenSettings(all);
+    return new GivenSettings(all, true);
   }
 
   /** The given encoder, or the first of those that a search tries. */
@@ -55,7 +52,7 @@ public record GivenSettings(Map<String, Object> values) {
 
   /** Like trees, a pretrained forecaster would be the same in each trial. */
   boolean wantsNoForecaster() {
-    return wantsNoEncoder() || values.containsKey(TRIALS);
+    return wantsNoEncoder() || ofTrials;
   }
 
   /** Whether the recipe for tables is given, or among those that a search tries. */
