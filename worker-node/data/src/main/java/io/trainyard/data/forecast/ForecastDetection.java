@@ -80,10 +80,6 @@ public final class ForecastDetection {
         ? Optional.empty()
         : Optional.of(
             DataWarning.of(
-                ImportNote.LOOKS_LIKE_FORECAST,
-                proposed,
-                time.name(),
-                horizon,
-                step.word()));
+                ImportNote.LOOKS_LIKE_FORECAST, proposed, time.name(), horizon, step.word()));
   }
 }
