@@ -18,6 +18,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -56,29 +57,33 @@ public final class ExtraWorkers {
 
   private void tick() {
     Snapshot now = cluster.supervisor().snapshot();
-    if (now.phase() != LocalClusterPhase.READY
-        || now.services().stream().noneMatch(ExtraWorkers::leadsToMaster)) {
+    Optional<String> master = masterToAsk(now.services());
+    if (now.phase() != LocalClusterPhase.READY || master.isEmpty()) {
       return;
     }
     try {
-      adjust(cluster.workers());
+      adjust(cluster.workers(), master.get());
     } catch (IOException | RuntimeException e) {
       // An uncaught exception would cancel all later ticks.
       LOG.atWarn().addKeyValue("why", e.toString()).log("the extra workers stay as they are");
     }
   }
 
-  /** While it is down, another program could have its port, and must not get the token. */
-  private static boolean leadsToMaster(ServiceStatus service) {
-    return service.isUp()
-        && (service.kind() == ServiceKind.MASTER || service.kind() == ServiceKind.TUNNEL);
+  /** Only one that is up: another program could have the port, and must not get the token. */
+  static Optional<String> masterToAsk(List<ServiceStatus> services) {
+    return services.stream()
+        .filter(ServiceStatus::isUp)
+        .filter(one -> one.kind() == ServiceKind.MASTER || one.kind() == ServiceKind.TUNNEL)
+        // A tunnel lists the addresses of all masters.
+        .map(one -> one.address().split(",", -1)[0])
+        .findFirst();
   }
 
-  private void adjust(LocalWorkers workers) throws IOException {
-    List<SearchView> searches = get(Route.SEARCHES, SearchList.class).searches();
+  private void adjust(LocalWorkers workers, String master) throws IOException {
+    List<SearchView> searches = get(master, Route.SEARCHES, SearchList.class).searches();
     List<String> extra = workers.extra();
     List<WorkerView> views =
-        extra.isEmpty() ? List.of() : get(Route.WORKERS, WorkerList.class).workers();
+        extra.isEmpty() ? List.of() : get(master, Route.WORKERS, WorkerList.class).workers();
     int all = workers.countRegular() + extra.size();
     for (int left = plan.toStart(searches, all, extra.size(), ComputerMemory.now());
         left > 0;
@@ -90,8 +95,7 @@ public final class ExtraWorkers {
     }
   }
 
-  private <T> T get(Route route, Class<T> type) throws IOException {
-    String master = cluster.endpoints().addresses(ServiceKind.MASTER).get(0);
+  private <T> T get(String master, Route route, Class<T> type) throws IOException {
     HttpURLConnection connection =
         (HttpURLConnection)
             URI.create(master + route.path()).toURL().openConnection(Proxy.NO_PROXY);
