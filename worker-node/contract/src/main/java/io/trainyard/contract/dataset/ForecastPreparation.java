@@ -3,6 +3,7 @@ package io.trainyard.contract.dataset;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.forecast.ForecastBlend;
 import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.TimeStep;
 import java.util.List;
@@ -79,6 +80,11 @@ public record ForecastPreparation(
   @Override
   public boolean containsHistory() {
     return true;
+  }
+
+  @Override
+  public Horizon forecastHorizon() {
+    return new Horizon(horizon, step.word());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.forecast.Horizon;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,11 @@ public sealed interface Preparation
 
   /** From how many columns a model learns; null unless its items are rows. */
   default @Nullable Integer learnedColumnCount() {
+    return null;
+  }
+
+  /** How far a model forecasts; null if it does not. */
+  default @Nullable Horizon forecastHorizon() {
     return null;
   }
 

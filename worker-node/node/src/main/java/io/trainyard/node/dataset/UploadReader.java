@@ -1,12 +1,11 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetStoringProgress.ActiveIngest;
 import io.trainyard.node.dataset.PendingUpload.UploadFiles;
@@ -15,6 +14,7 @@ import io.trainyard.node.dataset.StagingDirectories.StagingDirectory;
 import io.trainyard.node.service.DatasetUpload;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Takes and reads the files of uploads. Blocking. Safe for use by any thread. */
@@ -82,9 +82,9 @@ final class UploadReader {
               dataset.arrangement().splits().testDrawn(),
               dataset.items(),
               dataset.balance().counts().size()),
-          dataset.preparation() instanceof ForecastPreparation forecast
-              ? new Horizon(forecast.horizon(), forecast.step().word())
-              : null);
+          Optional.ofNullable(dataset.preparation())
+              .map(Preparation::forecastHorizon)
+              .orElse(null));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }
