@@ -105,13 +105,20 @@ final class IdDetection {
 
   private boolean tellsApart(int set) {
     Collection<List<List<String>>> times = rowsByRank.values();
-    int busiest = times.stream().mapToInt(List::size).max().orElse(1);
-    return distinct(set, times.stream().flatMap(List::stream)) <= 1.5 * busiest
-        && times.stream().mapToLong(one -> distinct(set, one.stream())).sum() >= UNIQUE * rows;
+    long repeated = 0;
+    for (List<List<String>> ofOneTime : times) {
+      repeated += ofOneTime.size() - distinct(set, ofOneTime.stream()).count();
+      // Most sets fail at the first time, and there are nearly a hundred.
+      if (repeated > (1 - UNIQUE) * rows) {
+        return false;
+      }
+    }
+    int mostSeries = 3 * times.stream().mapToInt(List::size).max().orElse(1) / 2;
+    return distinct(set, times.stream().flatMap(List::stream)).skip(mostSeries).findAny().isEmpty();
   }
 
-  private static long distinct(int set, Stream<List<String>> rows) {
-    return rows.map(row -> chosen(set, row)).distinct().count();
+  private static Stream<List<String>> distinct(int set, Stream<List<String>> rows) {
+    return rows.map(row -> chosen(set, row)).distinct();
   }
 
   private static <T> List<T> chosen(int set, List<T> all) {
