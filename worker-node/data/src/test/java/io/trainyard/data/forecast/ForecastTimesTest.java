@@ -110,7 +110,8 @@ class ForecastTimesTest extends ForecastFixture {
 
   @Test
   void aWeekThatHasNotEndedDoesNotMoveTheOthers() throws IOException {
-    String weeks = lines("date,sales", 20, i -> MONDAY.plusDays(7L * i - i / 19 * 2) + "," + i);
+    String weeks =
+        lines("date,sales", 20, i -> MONDAY.plusDays(7L * i - (i == 19 ? 2 : 0)) + "," + i);
 
     assertThat(next(model(weeks))).isEqualTo(MONDAY.plusWeeks(20).toString());
   }

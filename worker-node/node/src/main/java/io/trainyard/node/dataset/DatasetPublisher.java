@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -166,9 +165,7 @@ final class DatasetPublisher {
             .map(TextColumn::name)
             .toList(),
         NumberLabel.of(manifest.preparation()),
-        Optional.ofNullable(manifest.preparation())
-            .map(Preparation::learnedColumnCount)
-            .orElse(null),
+        manifest.preparation() == null ? null : manifest.preparation().learnedColumnCount(),
         foldsLearnAll(
             Boolean.TRUE.equals(manifest.testDrawn()),
             manifest.training().items() + manifest.validation().items() + manifest.test().items(),

@@ -4,7 +4,9 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.Feature;
+import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.InputColumn;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
@@ -12,6 +14,10 @@ import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.forecast.ForecastSource;
+import io.trainyard.contract.forecast.SeriesHistory;
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,6 +49,26 @@ final class ExampleData {
         List.of(1, steps),
         new SeriesPreparation(
             List.of(new Feature("x", 0, 1)), steps, SeriesSource.of(SeriesSource.Form.TS), null));
+  }
+
+  static TrainingData forecast() {
+    ForecastSource source =
+        new ForecastSource(
+            "date", NumericColumnFormat.DATE_YEAR_FIRST, List.of(), "sales", false, List.of());
+    return of(
+        DatasetKind.FORECAST.key(),
+        1000,
+        List.of(20),
+        new ForecastPreparation(
+            source,
+            new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
+            7,
+            0,
+            new ForecastPreparation.Scaling(0, 1, 100, List.of()),
+            new NumberLabel(
+                0, new NumberLabel.Levels(-8, 8, 0, 1), new NumberLabel.Targets(-8, 8, null, 0, 1)),
+            List.of(new SeriesHistory(List.of(), 0, "", List.of())),
+            null));
   }
 
   /** A table with a column of texts for each flag, which says whether they are in English. */
