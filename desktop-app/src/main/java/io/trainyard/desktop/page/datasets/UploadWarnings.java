@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
@@ -57,13 +58,15 @@ final class UploadWarnings extends VBox {
     HBox line = LabelFactory.line(12, text);
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
-    remedy.ifPresent(one -> line.getChildren().add(button(one)));
+    remedy.ifPresent(one -> line.getChildren().add(button(one, preview)));
     (ImportNote.onlyInforms(sentence) ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
     return line;
   }
 
-  private Button button(WarningRemedy remedy) {
-    String title = texts.find(remedy.key()).orElseGet(() -> texts.get("datasets.remedy"));
+  private Button button(WarningRemedy remedy, UploadPreview preview) {
+    String next =
+        ForecastChoice.offered(preview).map(new EstimateTexts(texts).verdict()::next).orElse("");
+    String title = texts.find(remedy.key(), next).orElseGet(() -> texts.get("datasets.remedy"));
     Button button = Buttons.of(title, () -> viewModel.apply(remedy));
     button.getStyleClass().add("small");
     if (!remedy.mends()) {

@@ -14,11 +14,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells whether a table asks for a forecast although no option says so. */
 public final class ForecastDetection {
   private static final int FEW_NUMBERS = 5;
+  private static final Set<String> DENSE_STEPS = Set.of("step", "second", "minute");
   private static final Pattern CLASS_NAME =
       Pattern.compile("(?i)(label|class|target|klasse)[ _]?(id|name)?");
 
@@ -57,6 +59,18 @@ public final class ForecastDetection {
     return ForecastColumns.findTime(head)
         .filter(time -> ForecastColumns.hasDates(head, time))
         .flatMap(time -> hint(head, time, options, label));
+  }
+
+  /**
+   * For a table that was read as recordings, as "date, store, sales" is if it is sorted by store.
+   * Proposes its last quantity, unless the times are as dense as those of sensors.
+   */
+  public static Optional<DataWarning> hintForRecordings(TableHead head, UploadOptions options) {
+    return head.columns().stream()
+        .filter(column -> isQuantity(head, column))
+        .reduce((earlier, later) -> later)
+        .flatMap(label -> hint(head, options, label.name()))
+        .filter(hint -> !DENSE_STEPS.contains(hint.values().get(2).toString()));
   }
 
   private static Optional<DataWarning> hint(

@@ -76,9 +76,11 @@ public final class TableOrSeriesReader implements DataReader {
             ? readIfClear(upload, new TableTracks(table, reading), detection.isPublished())
             : Optional.empty();
     if (recordings.isPresent()) {
-      return recordings
-          .get()
-          .with(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
+      ParsedDataset read =
+          recordings
+              .get()
+              .with(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
+      return ForecastDetection.hintForRecordings(head, options).map(read::with).orElse(read);
     }
     return detection.looksWide()
         ? readRows(upload, table)

@@ -3,12 +3,14 @@ package io.trainyard.data.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ParsedDataset;
@@ -127,6 +129,23 @@ class ForecastReaderTest extends ForecastFixture {
     Series series = new Series(List.of(), 0, new float[1000], List.of());
 
     assertThat(Horizons.cutoff(List.of(series), 28, 60)).isEqualTo(970);
+  }
+
+  @Test
+  void seriesThatAreReadAsRecordingsGetTheHintToo() throws IOException {
+    String table =
+        lines(
+            "date,store,sales",
+            2000,
+            i ->
+                MONDAY.plusDays(i % 400) + ",s" + i / 400 + "," + (100 + i / 400 * 90 + i % 7 * 9));
+
+    try (ParsedDataset dataset = read(table)) {
+      assertThat(dataset.kind()).isEqualTo(DatasetKind.SERIES.key());
+      assertThat(dataset.arrangement().warnings())
+          .extracting(DataWarning::options)
+          .contains(Map.of("horizon", "14", "label", "sales"));
+    }
   }
 
   @Test
