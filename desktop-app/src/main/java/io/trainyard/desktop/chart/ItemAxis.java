@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param ticks labelled values in ascending order
  */
 public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<Tick> ticks) {
+  private static final int FINE_INTERVALS = 8;
+
   private static final double LOGARITHMIC_FACTOR = 10;
 
   /** Scores that are this many times as far from the best as the median need no room. */
@@ -54,7 +56,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     AxisRange range =
         all.getCount() == 0 ? new AxisRange(0, 1) : new AxisRange(all.getMin(), all.getMax());
     List<Double> ticks =
-        range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range);
+        range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range, FINE_INTERVALS);
     return new ItemAxis("", range, false, List.of()).withTicks(ticks, format);
   }
 

@@ -25,7 +25,8 @@ final class ItemAxisTicks {
     if (distinct.size() <= MOST_OPTIONS && areApart(axis, distinct)) {
       return distinct;
     }
-    List<Double> round = axis.logarithmic() ? powers(axis.range()) : multiples(axis.range());
+    List<Double> round =
+        axis.logarithmic() ? powers(axis.range()) : multiples(axis.range(), INTERVALS);
     return round.size() > 1 ? round : List.of(axis.range().from(), axis.range().to());
   }
 
@@ -46,7 +47,7 @@ final class ItemAxisTicks {
   static List<Double> logarithmic(AxisRange range, int most) {
     List<Double> fine = powers(range, 1, 2, 5);
     if (fine.size() < 2) {
-      return multiples(range);
+      return multiples(range, INTERVALS);
     } else if (fine.size() <= most) {
       return fine;
     }
@@ -75,8 +76,8 @@ final class ItemAxisTicks {
     return ticks;
   }
 
-  static List<Double> multiples(AxisRange range) {
-    BigDecimal step = roundStep(range.width() / INTERVALS);
+  static List<Double> multiples(AxisRange range, int intervals) {
+    BigDecimal step = roundStep(range.width() / intervals);
     long first = (long) Math.floor(range.from() / step.doubleValue());
     long last = (long) Math.ceil(range.to() / step.doubleValue());
     List<Double> ticks = new ArrayList<>();

@@ -67,12 +67,18 @@ final class UploadWarnings extends VBox {
     String next =
         ForecastChoice.offered(preview).map(new EstimateTexts(texts).verdict()::next).orElse("");
     String title = texts.find(remedy.key(), next).orElseGet(() -> texts.get("datasets.remedy"));
-    Button button = Buttons.of(title, () -> viewModel.apply(remedy));
+    Button button = Buttons.of(title, () -> apply(remedy));
     button.getStyleClass().add("small");
     if (!remedy.mends()) {
       button.getStyleClass().add("quiet");
     }
     button.disableProperty().bind(viewModel.busy());
     return button;
+  }
+
+  private void apply(WarningRemedy remedy) {
+    // The focus would go from the disabled button to the name, and scroll the result out of sight.
+    Optional.ofNullable(getParent()).ifPresent(Node::requestFocus);
+    viewModel.apply(remedy);
   }
 }
