@@ -278,6 +278,7 @@ public enum ReasonCode {
   FORECAST_OPTIONS,
   /** (values, fewest). */
   FORECAST_TOO_SHORT,
+  FORECAST_TOO_SPARSE,
   /** (horizon, values). */
   FORECAST_TOO_FAR,
   /** (most rows, most series). */

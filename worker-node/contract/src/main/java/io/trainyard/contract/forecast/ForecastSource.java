@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which columns of a table make its series.
  *
+ * @param timeParts the columns, such as year and month, that are joined into the time column; empty
+ *     if the table has that column itself
  * @param timeFormat how the times are written
  * @param idColumns those that tell the series apart; empty for a single series
  * @param sums whether the rows are events such as sales: those of one step are added up, and a step
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ForecastSource(
     String timeColumn,
+    List<String> timeParts,
     NumericColumnFormat timeFormat,
     List<String> idColumns,
     String label,
@@ -27,6 +30,7 @@ public record ForecastSource(
     Objects.requireNonNull(timeColumn);
     Objects.requireNonNull(timeFormat);
     Objects.requireNonNull(label);
+    timeParts = List.copyOf(timeParts);
     idColumns = List.copyOf(idColumns);
     inputs = List.copyOf(inputs);
   }

@@ -46,7 +46,7 @@ final class Examples implements IndexedItems {
     this.shape = ItemShape.of(features.size());
   }
 
-  /** Throws INVALID_DATASET if too few values lie before the cutoff. */
+  /** Throws INVALID_DATASET if either side of the cutoff has too few examples. */
   static Examples of(
       List<Series> all, ForecastSource source, TimeStep step, int horizon, long cutoff) {
     Examples examples =
@@ -59,10 +59,7 @@ final class Examples implements IndexedItems {
     all.forEach(series -> examples.draw(series, Math.min(horizon, wanted / values), random));
     SplitAssignment splits = examples.splits();
     if (splits.size(Split.TRAINING) < 2 || splits.size(Split.TEST) == 0) {
-      throw DatasetErrors.invalidFile(
-          ReasonCode.FORECAST_TOO_SHORT,
-          examples.features.scaling().longest(),
-          2 * Horizons.FEWEST_VALUES);
+      throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_SPARSE);
     }
     return examples;
   }

@@ -12,17 +12,28 @@ import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a table that have the time, the label and the ids of its series. */
-record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List<TableColumn> ids) {
+/**
+ * The columns of a table that have the time, the label and the ids of its series.
+ *
+ * @param time one column, or those of {@link TimeParts}
+ */
+record ForecastColumns(
+    TableHead head,
+    List<TableColumn> time,
+    NumericColumnFormat timeFormat,
+    TableColumn label,
+    List<TableColumn> ids) {
   /** With a unit at most: "time studied" and "year built" are properties of independent rows. */
   private static final Pattern TIME_NAME =
       Pattern.compile(
@@ -31,24 +42,37 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
 
   /** Throws INVALID_DATASET that names the option which decides. */
   static ForecastColumns of(TableHead head, UploadOptions options) throws IOException {
-    String asked = options.series().timeColumn();
-    TableColumn time =
-        asked != null
-            ? named(head, "timeColumn", asked)
-            : findTime(head)
-                .orElseThrow(
-                    () ->
-                        DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES));
     List<TableColumn> given = givenIds(head, options.series().idColumn());
     List<TableColumn> others = new ArrayList<>(wanted(head, options));
-    others.remove(time);
     others.removeAll(given);
-    Observations.Cell times =
-        new Observations.Cell(time.index(), TimeCells.parser(timeFormat(head, time, options)));
-    TableColumn label = label(head, options.label(), times, others);
+    String asked = options.series().timeColumn();
+    Optional<TableColumn> single =
+        asked == null ? findTime(head) : Optional.of(named(head, "timeColumn", asked));
+    TimeParts parts =
+        TimeParts.among(head, others)
+            .filter(found -> single.map(found.columns()::contains).orElse(true))
+            .orElse(null);
+    List<TableColumn> time = parts == null ? single.stream().toList() : parts.columns();
+    if (time.isEmpty()) {
+      throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
+    }
+    others.removeAll(time);
+    NumericColumnFormat format =
+        parts == null
+            ? timeFormat(head, time.get(0), options)
+            : NumericColumnFormat.DATE_YEAR_FIRST;
+    ToDoubleFunction<Row> times = times(time, format);
+    TableColumn label = label(head, options.label(), time, times, others);
     others.remove(label);
     return new ForecastColumns(
-        head, time, label, given.isEmpty() ? IdDetection.find(head, times, others) : given);
+        head, time, format, label, given.isEmpty() ? IdDetection.find(head, times, others) : given);
+  }
+
+  static ToDoubleFunction<Row> times(List<TableColumn> time, NumericColumnFormat format) {
+    TimeParts parts = new TimeParts(time);
+    return time.size() > 1
+        ? row -> parts.of(row::cell)
+        : new Observations.Cell(time.get(0).index(), TimeCells.parser(format))::of;
   }
 
   /** The first column of dates, or else one of years or of numbers that is named like a time. */
@@ -103,19 +127,22 @@ record ForecastColumns(TableHead head, TableColumn time, TableColumn label, List
   }
 
   private static TableColumn label(
-      TableHead head, @Nullable String asked, Observations.Cell time, List<TableColumn> others)
+      TableHead head,
+      @Nullable String asked,
+      List<TableColumn> time,
+      ToDoubleFunction<Row> times,
+      List<TableColumn> others)
       throws IOException {
     List<TableColumn> numbers =
         new ArrayList<>(
             (asked == null ? others.stream() : Stream.of(named(head, "label", asked)))
-                .filter(
-                    column -> column.use() == ColumnUse.NUMBER && column.index() != time.column())
+                .filter(column -> column.use() == ColumnUse.NUMBER && !time.contains(column))
                 .toList());
     if (numbers.stream().anyMatch(column -> column.profile().varies())) {
       numbers.removeIf(column -> !column.profile().varies());
     }
     if (numbers.size() > 1) {
-      numbers.removeAll(IdDetection.find(head, time, others));
+      numbers.removeAll(IdDetection.find(head, times, others));
     }
     if (numbers.size() > 1) {
       List<String> names = numbers.stream().map(TableColumn::name).toList();

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells whether a table asks for a forecast although no option says so. */
 public final class ForecastDetection {
@@ -26,17 +28,30 @@ public final class ForecastDetection {
 
   private ForecastDetection() {}
 
-  /** A table of times and one number can be nothing else. */
+  /**
+   * A table of times and one number can be nothing else, unless that has a few values, which can be
+   * classes. A single value cannot.
+   */
   public static boolean isPlainSeries(TableHead head) {
+    return onlyNumber(head)
+        .filter(column -> head.distinct(column) > FEW_NUMBERS || !varies(head, column))
+        .isPresent();
+  }
+
+  private static Optional<TableColumn> onlyNumber(TableHead head) {
+    List<TableColumn> all = ForecastColumns.wanted(head, UploadOptions.NONE);
     List<TableColumn> columns =
-        ForecastColumns.wanted(head, UploadOptions.NONE).stream()
-            .filter(column -> head.distinct(column) > 1 || column.profile().varies())
-            .toList();
+        all.stream().filter(column -> all.size() == 2 || varies(head, column)).toList();
     TableColumn time = columns.size() == 2 ? ForecastColumns.findTime(head).orElse(null) : null;
     return time != null
-        && columns.contains(time)
-        && (ForecastColumns.hasDates(head, time) || head.isOrdered(time, 1))
-        && columns.stream().anyMatch(column -> !column.equals(time) && isQuantity(head, column));
+            && columns.contains(time)
+            && (ForecastColumns.hasDates(head, time) || head.isOrdered(time, 1))
+        ? columns.stream().filter(column -> !column.equals(time) && isQuantity(column)).findAny()
+        : Optional.empty();
+  }
+
+  private static boolean varies(TableHead head, TableColumn column) {
+    return head.distinct(column) > 1 || column.profile().varies();
   }
 
   /** Throws INVALID_DATASET for a table of times and one number. */
@@ -48,17 +63,20 @@ public final class ForecastDetection {
     }
   }
 
-  private static boolean isQuantity(TableHead head, TableColumn column) {
-    return column.use() == ColumnUse.NUMBER
-        && !CLASS_NAME.matcher(column.name()).matches()
-        && head.distinct(column) > FEW_NUMBERS;
+  private static boolean isQuantity(TableColumn column) {
+    return column.use() == ColumnUse.NUMBER && !CLASS_NAME.matcher(column.name()).matches();
   }
 
-  /** For a table that was read as rows with a number as their label, but has regular dates. */
-  public static Optional<DataWarning> hint(TableHead head, UploadOptions options, String label) {
-    return ForecastColumns.findTime(head)
-        .filter(time -> ForecastColumns.hasDates(head, time))
-        .flatMap(time -> hint(head, time, options, label));
+  /**
+   * For a table that was read as rows, but has regular dates.
+   *
+   * @param number the label if it was read as a number; null for classes
+   */
+  public static Optional<DataWarning> hint(
+      TableHead head, UploadOptions options, @Nullable String number) {
+    return Optional.ofNullable(number)
+        .or(() -> onlyNumber(head).map(TableColumn::name))
+        .flatMap(label -> hintFor(head, options, label));
   }
 
   /**
@@ -67,22 +85,25 @@ public final class ForecastDetection {
    */
   public static Optional<DataWarning> hintForRecordings(TableHead head, UploadOptions options) {
     return head.columns().stream()
-        .filter(column -> isQuantity(head, column))
+        .filter(column -> isQuantity(column) && head.distinct(column) > FEW_NUMBERS)
         .reduce((earlier, later) -> later)
         .flatMap(label -> hint(head, options, label.name()))
         .filter(hint -> !DENSE_STEPS.contains(hint.values().get(2).toString()));
   }
 
-  private static Optional<DataWarning> hint(
-      TableHead head, TableColumn time, UploadOptions options, String label) {
+  private static Optional<DataWarning> hintFor(
+      TableHead head, UploadOptions options, String label) {
+    TableColumn time = ForecastColumns.findTime(head).orElse(null);
+    if (time == null || !ForecastColumns.hasDates(head, time)) {
+      return TimeParts.among(head, ForecastColumns.wanted(head, options))
+          .flatMap(parts -> hintAt(parts.times(head), String.join(" + ", parts.names()), label));
+    }
     CellParser parser = TimeCells.parser(ForecastColumns.timeFormat(head, time, options));
-    double[] times =
-        head.cells(time)
-            .mapToDouble(parser::parse)
-            .filter(Double::isFinite)
-            .sorted()
-            .distinct()
-            .toArray();
+    return hintAt(head.cells(time).mapToDouble(parser::parse), time.name(), label);
+  }
+
+  private static Optional<DataWarning> hintAt(DoubleStream cells, String time, String label) {
+    double[] times = cells.filter(Double::isFinite).sorted().distinct().toArray();
     if (times.length < 2 * Horizons.FEWEST_VALUES) {
       return Optional.empty();
     }
@@ -93,7 +114,6 @@ public final class ForecastDetection {
     return 10L * times.length < 9 * steps
         ? Optional.empty()
         : Optional.of(
-            DataWarning.of(
-                ImportNote.LOOKS_LIKE_FORECAST, proposed, time.name(), horizon, step.word()));
+            DataWarning.of(ImportNote.LOOKS_LIKE_FORECAST, proposed, time, horizon, step.word()));
   }
 }

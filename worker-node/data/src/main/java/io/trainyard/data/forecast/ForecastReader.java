@@ -2,7 +2,6 @@ package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.forecast.ForecastSource;
@@ -15,9 +14,11 @@ import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 
 /** Reads a table of series as a dataset of examples. Holds the series in memory. Blocking. */
 public final class ForecastReader {
@@ -31,13 +32,11 @@ public final class ForecastReader {
 
   private final UploadOptions options;
   private final ForecastColumns columns;
-  private final NumericColumnFormat timeFormat;
   private final List<InputColumns.Candidate> inputs;
 
   private ForecastReader(TableHead head, UploadOptions options) throws IOException {
     this.options = options;
     this.columns = ForecastColumns.of(head, options);
-    this.timeFormat = ForecastColumns.timeFormat(head, columns.time(), options);
     this.inputs = InputColumns.of(columns, options);
   }
 
@@ -56,23 +55,44 @@ public final class ForecastReader {
     Observations rows = Observations.read(columns.head().table(), layout());
     rows.dropStrayTimes();
     StepDetection detection = new StepDetection(rows.timesOfSeries());
-    TimeStep step = TimeCells.isNumber(timeFormat) ? ofNumbers(detection) : detection.ofDates();
+    TimeStep step =
+        TimeCells.isNumber(columns.timeFormat()) ? ofNumbers(detection) : detection.ofDates();
     SeriesGrid grid = new SeriesGrid(rows, step);
     ForecastSource source = source(rows, grid);
     List<Series> found = grid.series(source.sums());
     List<Series> all = found.stream().filter(one -> one.length() > 0).toList();
     int horizon = horizon(all, step);
     int stored = storedSteps(all, source, horizon);
-    Examples examples =
-        Examples.of(all, source, step, horizon, Horizons.cutoff(all, horizon, stored));
+    List<Series> kept =
+        all.stream().map(one -> one.before(one.end(), source, horizon, stored)).toList();
+    Examples examples = Examples.of(all, source, step, horizon, cutoff(all, kept, horizon, stored));
     ForecastPreparation preparation =
-        examples.preparation(
-            all.stream()
-                .map(one -> one.before(one.end(), source, horizon, stored).stored())
-                .toList());
+        examples.preparation(kept.stream().map(Series::stored).toList());
     List<String> notes = new ArrayList<>(ForecastSummary.aboutRows(source, rows, grid));
     notes.addAll(ForecastSummary.aboutShortSeries(found));
     return new ForecastSummary(columns, preparation, all).dataset(examples, notes);
+  }
+
+  /**
+   * Without a backtest, a model would have neither verdict nor range. If series follow each other,
+   * the usual cutoff can lie between them, so the longest one decides.
+   */
+  private static long cutoff(List<Series> all, List<Series> kept, int horizon, int stored) {
+    Series longest = all.stream().max(Comparator.comparingInt(Series::length)).orElseThrow();
+    return LongStream.of(
+            Horizons.cutoff(all, horizon, stored),
+            Horizons.cutoff(List.of(longest), horizon, stored))
+        .filter(cutoff -> kept.stream().anyMatch(one -> hasBacktest(one, cutoff, horizon)))
+        .findFirst()
+        .orElseThrow(() -> DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_SPARSE));
+  }
+
+  private static boolean hasBacktest(Series series, long cutoff, int horizon) {
+    long origin = Math.max(cutoff, series.end() - horizon);
+    return series.first() < cutoff
+        && series.end() > cutoff
+        && LongStream.range(origin - Series.CONTEXT, origin)
+            .anyMatch(time -> !Float.isNaN(series.valueAt(time)));
   }
 
   private static TimeStep ofNumbers(StepDetection detection) {
@@ -84,7 +104,7 @@ public final class ForecastReader {
 
   private Observations.Layout layout() {
     return new Observations.Layout(
-        new Observations.Cell(columns.time().index(), TimeCells.parser(timeFormat)),
+        ForecastColumns.times(columns.time(), columns.timeFormat()),
         columns.ids().stream().map(TableColumn::index).toList(),
         labelCell(columns.label()),
         inputs.stream().map(input -> InputColumns.cell(input.column(), input.word())).toList());
@@ -97,9 +117,11 @@ public final class ForecastReader {
 
   private ForecastSource source(Observations rows, SeriesGrid grid) {
     boolean events = 4 * grid.steps(values -> values > 1) > grid.steps(values -> values > 0);
+    List<String> time = columns.time().stream().map(TableColumn::name).toList();
     return new ForecastSource(
-        columns.time().name(),
-        timeFormat,
+        time.size() > 1 ? TimeParts.NAME : time.get(0),
+        time.size() > 1 ? time : List.of(),
+        columns.timeFormat(),
         columns.ids().stream().map(TableColumn::name).toList(),
         columns.label().name(),
         events && !LEVEL_NAME.matcher(columns.label().name()).matches(),

@@ -92,7 +92,12 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
       notes.add(ImportNote.FORECAST_GAPS.sentence(missing, grid.steps(values -> true)));
     }
     if (rows.skipped() > 0) {
-      notes.add(ImportNote.FORECAST_ROWS_SKIPPED.sentence(rows.skipped(), source.timeColumn()));
+      notes.add(
+          ImportNote.FORECAST_ROWS_SKIPPED.sentence(
+              rows.skipped(),
+              source.timeParts().isEmpty()
+                  ? source.timeColumn()
+                  : String.join(", ", source.timeParts())));
     }
     return notes;
   }
@@ -132,7 +137,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
       return ColumnPreviews.of(ListingColumns.asNumberLabel(column));
     }
     boolean used =
-        column.equals(columns.time())
+        columns.time().contains(column)
             || columns.ids().contains(column)
             || forecast.source().inputs().stream()
                 .anyMatch(in -> in.column().equals(column.name()));

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,8 +48,8 @@ final class IdDetection {
   }
 
   /** Empty for one series, and if no columns do it. */
-  static List<TableColumn> find(TableHead head, Observations.Cell time, List<TableColumn> others)
-      throws IOException {
+  static List<TableColumn> find(
+      TableHead head, ToDoubleFunction<Row> time, List<TableColumn> others) throws IOException {
     List<TableColumn> candidates =
         others.stream()
             .filter(column -> column.use() != ColumnUse.DATE && column.profile().varies())
@@ -62,7 +63,7 @@ final class IdDetection {
     List<IdDetection> samples = RANKS.stream().map(IdDetection::new).toList();
     try (DataRows all = head.table().rows((line, cells) -> {})) {
       for (Row row = new Row(); all.read(row); ) {
-        double at = time.of(row);
+        double at = time.applyAsDouble(row);
         for (IdDetection sample : samples) {
           sample.offer(at, row, candidates);
         }

@@ -32,7 +32,7 @@ final class InputColumns {
     for (TableColumn column : ForecastColumns.wanted(head, options)) {
       List<Candidate> own = of(column, quantities);
       boolean taken =
-          column.equals(columns.time())
+          columns.time().contains(column)
               || column.equals(columns.label())
               || columns.ids().contains(column);
       if (!taken && all.size() + own.size() <= MAX_INPUTS) {

@@ -73,13 +73,14 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     ListingColumns columns = new ListingColumns(table.layout(), table.profiles());
     Function<String, TableColumn> needed =
         name -> find(table, name).map(columns::column).orElseThrow(() -> missing(table, name));
-    int time = needed.apply(source.timeColumn()).index();
+    boolean joined = source.timeParts().isEmpty() || find(table, source.timeColumn()).isPresent();
+    List<TableColumn> time =
+        (joined ? List.of(source.timeColumn()) : source.timeParts()).stream().map(needed).toList();
     Observations.Cell none = new Observations.Cell(-1, text -> Double.NaN);
     return new Observations.Layout(
-        new Observations.Cell(
+        ForecastColumns.times(
             time,
-            TimeCells.parser(
-                ColumnDetection.syntaxIn(table.profiles(), time, source.timeFormat()))),
+            ColumnDetection.syntaxIn(table.profiles(), time.get(0).index(), source.timeFormat())),
         source.idColumns().stream().map(needed).map(TableColumn::index).toList(),
         label(source, table, needed),
         source.inputs().stream()

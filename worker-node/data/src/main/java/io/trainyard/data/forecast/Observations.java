@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ final class Observations {
    *
    * @param inputs a column of -1 is missing
    */
-  record Layout(Cell time, List<Integer> ids, Cell label, List<Cell> inputs) {}
+  record Layout(ToDoubleFunction<Row> time, List<Integer> ids, Cell label, List<Cell> inputs) {}
 
   record Cell(int column, CellParser parser) {
     double of(Row row) {
@@ -86,7 +87,7 @@ final class Observations {
   }
 
   private void add(Row row, Layout layout) {
-    double time = layout.time().of(row);
+    double time = layout.time().applyAsDouble(row);
     if (!(Math.abs(time) < LATEST)) {
       skipped++;
       return;

@@ -90,11 +90,10 @@ public final class TableOrSeriesReader implements DataReader {
 
   private static ParsedDataset withForecastHint(
       ParsedDataset rows, TableHead head, UploadOptions options) {
-    return NumberLabel.of(rows.preparation()) == null
-        ? rows
-        : ForecastDetection.hint(head, options, rows.balance().names().get(0))
-            .map(rows::with)
-            .orElse(rows);
+    boolean classes = NumberLabel.of(rows.preparation()) == null;
+    return ForecastDetection.hint(head, options, classes ? null : rows.balance().names().get(0))
+        .map(rows::with)
+        .orElse(rows);
   }
 
   /** Whether no option says that the rows are independent. */

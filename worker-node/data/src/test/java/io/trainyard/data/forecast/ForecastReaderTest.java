@@ -104,6 +104,49 @@ class ForecastReaderTest extends ForecastFixture {
     assertThat(dataset.warnings()).contains(ImportNote.FORECAST_FEW_VALUES.sentence("new"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "1", "7.5"})
+  void aConstantNumberCanOnlyBeAForecast(String value) throws IOException {
+    String table = lines("date,sales", 60, i -> MONDAY.plusDays(i) + "," + value);
+
+    assertThatThrownBy(() -> read(table, "as=table")).isInstanceOf(TrainyardException.class);
+    assertThat(model(table).horizon()).isEqualTo(14);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aFewDifferentNumbersStayClassesAndGetTheHint(int most) throws IOException {
+    String table =
+        lines("date,sales", 90, i -> MONDAY.plusDays(i) + "," + (i % 7 == 0 ? 1 + i % most : 0));
+
+    try (ParsedDataset dataset = read(table)) {
+      assertThat(dataset.kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
+      assertThat(dataset.arrangement().warnings())
+          .anyMatch(hint -> hint.options().equals(Map.of("horizon", "14", "label", "sales")));
+    }
+    assertThat(model(table, "horizon=14").source().label()).isEqualTo("sales");
+  }
+
+  @Test
+  void aSeriesThatAShortOneHasReplacedStillGivesBacktests() throws IOException {
+    String table =
+        lines(
+            "date,product,sales",
+            110,
+            i -> MONDAY.plusDays(i < 100 ? i : i + 40) + (i < 100 ? ",old," : ",new,") + i);
+
+    ForecastPreparation model = model(table, "horizon=7", "idColumn=product");
+
+    assertThat(model.cutoff()).isStrictlyBetween(first(model).first(), first(model).end());
+  }
+
+  @Test
+  void aLongGapBeforeTheLastValuesIsNamed() {
+    String table = lines("date,sales", 60, i -> MONDAY.plusDays(i < 55 ? i : i + 5000) + "," + i);
+
+    assertThatThrownBy(() -> read(table)).hasMessageContaining("long gaps");
+  }
+
   @Test
   void aConstantColumnIsNotTheLabel() throws IOException {
     String table = lines("date,store,sales", 30, i -> MONDAY.plusDays(i) + ",1," + i);

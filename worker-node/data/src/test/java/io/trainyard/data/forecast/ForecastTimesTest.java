@@ -10,6 +10,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -89,6 +90,51 @@ class ForecastTimesTest extends ForecastFixture {
     assertThat(series.length() - series.known().count()).isEqualTo(gaps);
     assertThat(next(model))
         .isEqualTo(start.plusHours(72).toLocalDateTime().toString().replace('T', ' ') + ":00");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'year,month', 12, '', month, 2013-05-01",
+    "'Jahr,Quartal', 4, Q, quarter, 2020-01-01",
+    "'year,quarter', 4, '', quarter, 2020-01-01"
+  })
+  void aYearAndItsPartAreOneTime(String header, int parts, String mark, String word, String next)
+      throws IOException {
+    String table =
+        lines(header + ",n", 40, i -> (2010 + i / parts) + "," + mark + (1 + i % parts) + "," + i);
+
+    ForecastPreparation model = model(table, "horizon=4");
+
+    assertThat(model.history()).hasSize(1);
+    assertThat(model.source().inputs()).isEmpty();
+    assertThat(model.step().word()).isEqualTo(word);
+    assertThat(next(model)).isEqualTo(next);
+  }
+
+  @Test
+  void aDayMonthAndYearInAnyOrderAreOneTime() throws IOException {
+    String table =
+        lines("day,month,year,n", 40, i -> "%1$te,%1$tm,%1$tY,".formatted(MONDAY.plusDays(i)) + i);
+
+    assertThat(next(model(table, "horizon=4"))).isEqualTo("2024-02-10");
+  }
+
+  @Test
+  void namedMonthsGetTheHintAndGoOnInNewerRowsUnlessTheyAreIds() throws IOException {
+    String table =
+        lines("year,month,n", 120, i -> (2010 + i / 12) + "," + Month.of(1 + i % 12) + "," + i);
+    ForecastPreparation model = model(table, "horizon=3");
+
+    for (String newer :
+        List.of("Month,Year,n\nJan.,2020,1\nMärz,2020,3\n", "date,n\n2020-03-01,3\n")) {
+      assertThat(NewerHistory.read(model, file(newer), folder).series().get(0).values())
+          .hasSize(123);
+    }
+    assertThat(model(table, "horizon=3", "idColumn=month").history()).hasSize(12);
+    try (ParsedDataset rows = read(table, "label=n")) {
+      assertThat(rows.arrangement().warnings())
+          .anyMatch(hint -> "12".equals(hint.options().get("horizon")));
+    }
   }
 
   @Test

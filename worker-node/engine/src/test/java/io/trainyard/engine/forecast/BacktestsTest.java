@@ -49,6 +49,7 @@ class BacktestsTest {
     return new ForecastPreparation(
         new ForecastSource(
             "day",
+            List.of(),
             NumericColumnFormat.DECIMAL_POINT,
             List.of("shop"),
             "sales",

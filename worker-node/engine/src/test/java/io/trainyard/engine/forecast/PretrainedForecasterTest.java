@@ -30,6 +30,7 @@ class PretrainedForecasterTest {
     ForecastSource source =
         new ForecastSource(
             "day",
+            List.of(),
             NumericColumnFormat.DECIMAL_POINT,
             List.of(),
             "sales",

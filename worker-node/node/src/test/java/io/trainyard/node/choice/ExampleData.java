@@ -54,7 +54,13 @@ final class ExampleData {
   static TrainingData forecast() {
     ForecastSource source =
         new ForecastSource(
-            "date", NumericColumnFormat.DATE_YEAR_FIRST, List.of(), "sales", false, List.of());
+            "date",
+            List.of(),
+            NumericColumnFormat.DATE_YEAR_FIRST,
+            List.of(),
+            "sales",
+            false,
+            List.of());
     return of(
         DatasetKind.FORECAST.key(),
         1000,

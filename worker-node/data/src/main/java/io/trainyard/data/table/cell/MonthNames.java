@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The names of the months in the languages of western Europe. */
-final class MonthNames {
+public final class MonthNames {
   static final List<String> NAMES =
       List.of(
           "jan january januar jänner janvier janv ene enero gen gennaio janeiro januari",
@@ -35,7 +35,7 @@ final class MonthNames {
   private MonthNames() {}
 
   /** Returns the month from 1, or 0 if the word is no name of a month. */
-  static int find(String word) {
+  public static int find(String word) {
     return MONTHS.getOrDefault(word.toLowerCase(Locale.ROOT), 0);
   }
 }

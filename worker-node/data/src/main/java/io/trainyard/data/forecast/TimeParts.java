@@ -1,0 +1,73 @@
+package io.trainyard.data.forecast;
+
+import io.trainyard.contract.forecast.TimeStep;
+import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.cell.MonthNames;
+import io.trainyard.data.table.column.TableColumn;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/** A date in several columns: a year and a quarter, or a year, a month and perhaps a day. */
+record TimeParts(List<TableColumn> columns) {
+  /** Of the joined column. */
+  static final String NAME = "date";
+
+  private static final Pattern QUARTER = Pattern.compile("(?i)quarter|quartal|qtr");
+  private static final List<List<String>> FORMS =
+      List.of(
+          List.of("year|jahr|yr", "month|monat", "day|tag"),
+          List.of("year|jahr|yr", "month|monat"),
+          List.of("year|jahr|yr", QUARTER.pattern()));
+  private static final Pattern NUMBER = Pattern.compile("(?i)q?(\\d{1,4})(\\.0*)?");
+
+  /** Empty unless the names fit, and most of the first rows give a date. */
+  static Optional<TimeParts> among(TableHead head, List<TableColumn> free) {
+    for (List<String> form : FORMS) {
+      TimeParts parts = new TimeParts(form.stream().flatMap(name -> named(free, name)).toList());
+      if (parts.columns.size() == form.size()
+          && 10 * parts.times(head).filter(Double::isFinite).count() >= 9L * head.rows().size()) {
+        return Optional.of(parts);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Stream<TableColumn> named(List<TableColumn> free, String name) {
+    return free.stream().filter(column -> column.name().matches("(?i)" + name)).limit(1);
+  }
+
+  DoubleStream times(TableHead head) {
+    return head.rows().stream().mapToDouble(row -> of(row::get));
+  }
+
+  List<String> names() {
+    return columns.stream().map(TableColumn::name).toList();
+  }
+
+  /** Seconds since 1970; NaN if the cells of the row are no date. */
+  double of(IntFunction<CharSequence> row) {
+    int[] parts = {0, 1, 1};
+    for (int i = 0; i < columns.size(); i++) {
+      String cell = row.apply(columns.get(i).index()).toString().strip();
+      Matcher number = NUMBER.matcher(cell);
+      int part =
+          number.matches()
+              ? Integer.parseInt(number.group(1))
+              : MonthNames.find(cell.replace(".", ""));
+      parts[i] = QUARTER.matcher(columns.get(i).name()).matches() ? 3 * part - 2 : part;
+    }
+    if (parts[0] < 1000 || parts[1] < 1 || parts[1] > 12) {
+      return Double.NaN;
+    }
+    YearMonth month = YearMonth.of(parts[0], parts[1]);
+    return month.isValidDay(parts[2])
+        ? (double) month.atDay(parts[2]).toEpochDay() * TimeStep.DAY_SECONDS
+        : Double.NaN;
+  }
+}
