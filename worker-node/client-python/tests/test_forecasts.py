@@ -11,7 +11,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
 def visitors(days):
     dates = pd.date_range("2024-01-01", periods=days)
     noise = np.random.default_rng(1).normal(0, 2, days)
-    return pd.DataFrame({"visitors": 100 + 50 * (dates.dayofweek == 5) + noise}, index=dates)
+    return pd.DataFrame({"visitors": 100 + 50 * (dates.day_of_week == 5) + noise}, index=dates)
 
 
 def test_a_frame_of_dates_gives_a_frame_of_the_next_days(cluster):

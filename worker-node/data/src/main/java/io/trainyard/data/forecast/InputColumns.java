@@ -1,9 +1,11 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
@@ -60,10 +62,15 @@ final class InputColumns {
    * An empty cell of a category says that it has none of the words, as on a day without a holiday.
    */
   static Observations.Cell cell(TableColumn column, @Nullable String word) {
+    // In newer rows, a column of nothing but "yes" counts as words.
+    boolean words = column.use() == ColumnUse.CATEGORY;
+    CellParser numbers = TableHead.parser(column);
+    CellParser yesNo = CellParser.of(NumericColumnFormat.YES_NO);
     return new Observations.Cell(
         column.index(),
         word == null
-            ? TableHead.parser(column)
+            ? text ->
+                words && Double.isNaN(numbers.parse(text)) ? yesNo.parse(text) : numbers.parse(text)
             : text -> text.toString().strip().equalsIgnoreCase(word) ? 1 : 0);
   }
 

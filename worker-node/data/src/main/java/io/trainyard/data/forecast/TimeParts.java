@@ -4,6 +4,8 @@ import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.MonthNames;
 import io.trainyard.data.table.column.TableColumn;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
@@ -13,18 +15,20 @@ import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** A date in several columns: a year and a quarter, or a year, a month and perhaps a day. */
+/** A date in several columns: a year with a quarter, an ISO week, or a month and perhaps a day. */
 record TimeParts(List<TableColumn> columns) {
   /** Of the joined column. */
   static final String NAME = "date";
 
   private static final Pattern QUARTER = Pattern.compile("(?i)quarter|quartal|qtr");
+  private static final Pattern WEEK = Pattern.compile("(?i)week|woche|kw|kalenderwoche");
   private static final List<List<String>> FORMS =
       List.of(
           List.of("year|jahr|yr", "month|monat", "day|tag"),
           List.of("year|jahr|yr", "month|monat"),
-          List.of("year|jahr|yr", QUARTER.pattern()));
-  private static final Pattern NUMBER = Pattern.compile("(?i)q?(\\d{1,4})(\\.0*)?");
+          List.of("year|jahr|yr", QUARTER.pattern()),
+          List.of("year|jahr|yr", WEEK.pattern()));
+  private static final Pattern NUMBER = Pattern.compile("(?i)[qw]?(\\d{1,4})(\\.0*)?");
 
   /** Empty unless the names fit, and most of the first rows give a date. */
   static Optional<TimeParts> among(TableHead head, List<TableColumn> free) {
@@ -62,12 +66,18 @@ record TimeParts(List<TableColumn> columns) {
               : MonthNames.find(cell.replace(".", ""));
       parts[i] = QUARTER.matcher(columns.get(i).name()).matches() ? 3 * part - 2 : part;
     }
-    if (parts[0] < 1000 || parts[1] < 1 || parts[1] > 12) {
+    boolean weeks = WEEK.matcher(columns.get(1).name()).matches();
+    if (parts[0] < 1000 || parts[1] < 1 || parts[1] > (weeks ? 53 : 12)) {
       return Double.NaN;
     }
+    if (weeks) {
+      return seconds(LocalDate.of(parts[0], 1, 4).with(DayOfWeek.MONDAY).plusWeeks(parts[1] - 1L));
+    }
     YearMonth month = YearMonth.of(parts[0], parts[1]);
-    return month.isValidDay(parts[2])
-        ? (double) month.atDay(parts[2]).toEpochDay() * TimeStep.DAY_SECONDS
-        : Double.NaN;
+    return month.isValidDay(parts[2]) ? seconds(month.atDay(parts[2])) : Double.NaN;
+  }
+
+  private static double seconds(LocalDate day) {
+    return (double) day.toEpochDay() * TimeStep.DAY_SECONDS;
   }
 }

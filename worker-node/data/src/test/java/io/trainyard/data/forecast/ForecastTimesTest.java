@@ -96,6 +96,7 @@ class ForecastTimesTest extends ForecastFixture {
   @CsvSource({
     "'year,month', 12, '', month, 2013-05-01",
     "'Jahr,Quartal', 4, Q, quarter, 2020-01-01",
+    "'Jahr,KW', 52, '', week, 2010-10-11",
     "'year,quarter', 4, '', quarter, 2020-01-01"
   })
   void aYearAndItsPartAreOneTime(String header, int parts, String mark, String word, String next)

@@ -52,6 +52,21 @@ class NewerHistoryTest extends ForecastFixture {
   }
 
   @Test
+  void aPlanOfNothingButYesReplacesTheOwnOne() throws IOException {
+    String table =
+        lines(
+            "date,promotion,sales",
+            42,
+            i -> MONDAY.plusDays(i) + (i % 6 == 0 ? ",yes," : ",no,") + (i < 40 ? i : ""));
+    ForecastPreparation model = model(table, "horizon=2");
+
+    Series series =
+        newer(model, "date,promotion\n2024-02-10,yes\n2024-02-11,yes\n").series().get(0);
+
+    assertThat(series.inputAt(0, series.end())).isEqualTo(1);
+  }
+
+  @Test
   void missingPlansAndNewProductsAreSaid() throws IOException {
     ForecastPreparation model =
         model(withPrices(40, 2), "horizon=2", "label=sales", "idColumn=shop");
