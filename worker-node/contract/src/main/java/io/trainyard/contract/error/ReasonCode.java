@@ -279,6 +279,8 @@ public enum ReasonCode {
   /** (values, fewest). */
   FORECAST_TOO_SHORT,
   FORECAST_TOO_SPARSE,
+  /** (file, a time as an example). */
+  FORECAST_NO_TIMES,
   /** (horizon, values). */
   FORECAST_TOO_FAR,
   /** (most rows, most series). */

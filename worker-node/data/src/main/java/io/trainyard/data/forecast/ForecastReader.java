@@ -53,6 +53,9 @@ public final class ForecastReader {
 
   private ParsedDataset read() throws IOException {
     Observations rows = Observations.read(columns.head().table(), layout());
+    if (rows.rows() == 0) {
+      throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
+    }
     rows.dropStrayTimes();
     StepDetection detection = new StepDetection(rows.timesOfSeries());
     TimeStep step =

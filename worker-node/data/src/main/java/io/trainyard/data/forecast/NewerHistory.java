@@ -46,6 +46,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     }
     try (ProfiledTable table = ProfiledTable.open(file, scratch, null, null)) {
       Observations rows = Observations.read(table, layout(model.source(), table));
+      if (rows.rows() == 0) {
+        String example = model.step().text(own.get(0).end());
+        throw TrainyardException.of(
+            ErrorCode.INVALID_ITEM,
+            CodedReason.of(ReasonCode.FORECAST_NO_TIMES, file.name(), example));
+      }
       SeriesGrid grid = new SeriesGrid(rows, model.step());
       Map<List<String>, Series> byId =
           own.stream().collect(Collectors.toMap(Series::id, one -> one, (one, again) -> one));

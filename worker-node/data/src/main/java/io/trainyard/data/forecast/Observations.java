@@ -64,7 +64,7 @@ final class Observations {
     inputs = new float[inputCount][capacity];
   }
 
-  /** Throws INVALID_DATASET if the table is too large, or has no row with a time. */
+  /** Throws INVALID_DATASET if the table is too large. */
   static Observations read(ProfiledTable table, Layout layout) throws IOException {
     long capacity = table.profiles().get(0).cells();
     long mostRows = MAX_CELLS / (4 + layout.inputs().size());
@@ -79,9 +79,6 @@ final class Observations {
           throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
         }
       }
-    }
-    if (all.rows == 0) {
-      throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
     }
     return all;
   }

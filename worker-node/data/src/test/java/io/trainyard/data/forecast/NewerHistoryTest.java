@@ -99,6 +99,14 @@ class NewerHistoryTest extends ForecastFixture {
   }
 
   @Test
+  void unreadableTimesGetAnExample() throws IOException {
+    ForecastPreparation model = model(days(40));
+
+    assertThatThrownBy(() -> newer(model, "date,sales\nsoon,1\n"))
+        .hasMessageContaining("such as 2024-02-10");
+  }
+
+  @Test
   void aMissingColumnIsNamed() throws IOException {
     ForecastPreparation model = model(days(40));
 
