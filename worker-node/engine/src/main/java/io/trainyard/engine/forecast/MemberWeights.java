@@ -1,5 +1,6 @@
 package io.trainyard.engine.forecast;
 
+import io.trainyard.contract.encoder.Encoder;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Weighs the members of a forecast by their errors. Weights start equal, and move with evidence.
+ * Weighs the members of a forecast by their errors. Weights move from their start with evidence.
  */
 final class MemberWeights {
   /** With so many errors, the weights move half as far as they can. */
@@ -28,11 +29,16 @@ final class MemberWeights {
         (name, own) -> {
           double power = POWER * own.getCount() / (own.getCount() + HALF_EVIDENCE);
           double ratio = own.getAverage() > 0 ? best / own.getAverage() : 1;
-          weights.put(name, StrictMath.pow(ratio, power));
+          weights.put(name, start(name) * StrictMath.pow(ratio, power));
         });
     double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
     weights.replaceAll((name, weight) -> weight / total);
     return weights;
+  }
+
+  /** A pretrained model starts with as much as the three other members together. */
+  private static double start(String member) {
+    return Encoder.find(member).isPresent() ? 3 : 1;
   }
 
   private static DoubleSummaryStatistics errors(String name, List<Backtest> all, long until) {

@@ -101,6 +101,15 @@ class BacktestsTest {
   }
 
   @Test
+  void aPretrainedMemberStartsWithHalfTheWeight() {
+    Forecaster any = new Theta(STEP, HORIZON);
+    Members members =
+        new Members(Map.of("network", any, "smoothing", any, "theta", any, "chronos-2", any));
+
+    assertThat(MemberWeights.of(members, List.of(), CUTOFF)).containsEntry("chronos-2", 0.5);
+  }
+
+  @Test
   void rangesWidenAndHoldNineTimesInTenForOtherSeries() {
     List<Series> all = shops(40, DAYS);
     Margins margins = new Margins(model(all));
