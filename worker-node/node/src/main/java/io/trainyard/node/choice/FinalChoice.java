@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
@@ -28,9 +29,8 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
         && !cluster.isStored(advice.encoders().get(0))) {
       return Optional.empty();
     }
-    TaskRequest plain =
-        new TaskRequest(data.view().id(), null, null, null, null, null, null, null, null);
-    RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.NONE, data));
+    TaskRequest plain = plain(advice, request);
+    RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.of(plain), data));
     // What trials go without, so that a search tries more of them.
     GivenSettings ofTrials =
         GivenSettings.of(new SearchRequest(ModelType.AUTO, Map.of(), null, null, null, plain));
@@ -46,6 +46,14 @@ public record FinalChoice(RunSettings settings, TrainingData data) {
     additions.removeAll(SearchSpace.parse(search.space(), search.run().model()).ranges().keySet());
     SearchFinal full = new SearchFinal(usual, List.copyOf(additions));
     return Optional.of(trains && fits(full, search) ? full : new SearchFinal(usual, null));
+  }
+
+  /** A user who has ruled out the pretrained forecaster does not want its download either. */
+  private TaskRequest plain(ModelAdvice advice, SearchRequest request) {
+    boolean without = advice.forecaster().isPresent() && GivenSettings.of(request).wantsNoEncoder();
+    Map<String, Object> given =
+        without ? Map.of(HyperparameterCatalog.ENCODER.key(), Encoder.NONE) : Map.of();
+    return new TaskRequest(data.view().id(), null, null, null, null, null, null, null, null, given);
   }
 
   /** A network can be too large for folds. That is no reason to refuse its search. */

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchRequest;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForecasterChoiceTest {
@@ -35,6 +36,23 @@ class ForecasterChoiceTest {
     assertThat(Encoder.of(run(SALES, Map.of()).hyperparameters())).contains(Encoder.CHRONOS_2);
     assertThat(Encoder.of(run(SALES, Map.of("encoder", "none")).hyperparameters())).isEmpty();
     assertThat(Encoder.of(trial.hyperparameters())).isEmpty();
+  }
+
+  @Test
+  void theDefaultRunOfASearchHasThePretrainedMemberUnlessTheUserWantsNone() {
+    assertThat(encoderOfDefaultRun(Map.of())).contains(Encoder.CHRONOS_2);
+    assertThat(encoderOfDefaultRun(Map.of("encoder", "none"))).isEmpty();
+  }
+
+  private Optional<Encoder> encoderOfDefaultRun(Map<String, Object> given) {
+    TaskRequest common =
+        new TaskRequest("data", null, null, null, null, null, null, null, null, given);
+    SearchRequest search =
+        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, common);
+    RunSpec trial = cluster.settings().complete(null, common, GivenSettings.of(search), SALES);
+    return new FinalChoice(cluster.settings(), SALES)
+        .of(search, search.toSpec(trial, SALES.view().id()))
+        .flatMap(last -> Encoder.of(last.defaultRun().hyperparameters()));
   }
 
   @Test
