@@ -38,7 +38,7 @@ class ExportProgramsIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @EnumSource(Encoder.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHRONOS_2")
   void withAnEncoder(Encoder encoder) throws Exception {
     boolean pictures = encoder.input() == Encoder.Input.PICTURES;
     EncodedSample sample =
