@@ -54,7 +54,8 @@ record RecordedAnswer(
   }
 
   /**
-   * Asks again, and lists each value that is missing or different. New fields are no difference.
+   * Asks again, and lists each value that is missing or different. New fields and further notes are
+   * no difference.
    */
   List<String> differences(TestCluster cluster) {
     List<String> differences = new ArrayList<>();
@@ -73,6 +74,11 @@ record RecordedAnswer(
                       field.getValue(),
                       now.path(field.getKey()),
                       differences));
+    } else if (at.endsWith("/notes") && then.isArray() && now.size() > then.size()) {
+      List<JsonNode> notes = now.valueStream().toList();
+      then.valueStream()
+          .filter(note -> !notes.contains(note))
+          .forEach(note -> differences.add(at + " lost " + note));
     } else if (then.isArray() && now.isArray() && then.size() == now.size()) {
       for (int i = 0; i < then.size(); i++) {
         compare(at + "/" + i, then.get(i), now.get(i), differences);
