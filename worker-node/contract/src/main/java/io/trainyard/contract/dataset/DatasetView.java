@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     data, and for older datasets
  * @param foldsLearnAll true if a run with folds learns and tests all items in turn; null if the
  *     test items stay apart
+ * @param tagLabel set if the label is tags, each of which counts as a class
  */
 public record DatasetView(
     String id,
@@ -53,7 +54,8 @@ public record DatasetView(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> textColumns,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer learnedColumns,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel) {
   public DatasetView(
       String id,
       String name,
@@ -77,7 +79,8 @@ public record DatasetView(
       @Nullable List<String> textColumns,
       @Nullable NumberLabel numberLabel,
       @Nullable Integer learnedColumns,
-      @Nullable Boolean foldsLearnAll) {
+      @Nullable Boolean foldsLearnAll,
+      @Nullable TagLabel tagLabel) {
     this.id = id;
     this.name = name;
     this.source = source;
@@ -101,6 +104,7 @@ public record DatasetView(
     this.numberLabel = numberLabel;
     this.learnedColumns = learnedColumns;
     this.foldsLearnAll = foldsLearnAll;
+    this.tagLabel = tagLabel;
   }
 
   /** Creates the view of a dataset whose test items stay apart. */
@@ -148,6 +152,7 @@ public record DatasetView(
         otherNames,
         textColumns,
         numberLabel,
+        null,
         null,
         null);
   }
@@ -342,6 +347,7 @@ public record DatasetView(
         textColumns,
         numberLabel,
         learnedColumns,
-        foldsLearnAll);
+        foldsLearnAll,
+        tagLabel);
   }
 }

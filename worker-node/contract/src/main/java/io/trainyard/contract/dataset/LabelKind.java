@@ -6,10 +6,15 @@ import org.jspecify.annotations.Nullable;
 /** What the label of a table is taken for. */
 public enum LabelKind {
   CLASSES,
-  NUMBER;
+  NUMBER,
+  /** Released clients cannot read this constant, so no answer of the master has it. */
+  TAGS;
 
   /** What data with this preparation predicts. Data without one has classes. */
   public static LabelKind of(@Nullable Preparation preparation) {
+    if (TagLabel.of(preparation) != null) {
+      return TAGS;
+    }
     return NumberLabel.of(preparation) == null ? CLASSES : NUMBER;
   }
 

@@ -11,15 +11,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param white the value that is white in pictures with 16 bits, such as 4095 for a camera with 12
  *     bits; null for 65535
- * @param numberLabel null if the pictures have classes
+ * @param numberLabel null unless the label is a number
+ * @param tagLabel null unless the label is tags
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PicturePreparation(
-    Fit fit, @Nullable Integer white, @Nullable NumberLabel numberLabel) implements Preparation {
+    Fit fit,
+    @Nullable Integer white,
+    @Nullable NumberLabel numberLabel,
+    @Nullable TagLabel tagLabel)
+    implements Preparation {
   public PicturePreparation {
     if (white != null && white < 1) {
       throw new IllegalArgumentException("white must be positive, not " + white);
     }
+  }
+
+  /** For pictures with classes or a number. */
+  public PicturePreparation(Fit fit, @Nullable Integer white, @Nullable NumberLabel numberLabel) {
+    this(fit, white, numberLabel, null);
   }
 
   /** For pictures with classes. */

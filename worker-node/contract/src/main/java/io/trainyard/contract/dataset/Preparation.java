@@ -40,8 +40,13 @@ public sealed interface Preparation
   /** Calls the method of {@code cases} for this kind of data. */
   <R> R match(Cases<R> cases);
 
-  /** Null if the label is a class. */
+  /** Null unless the label is a number. */
   @Nullable NumberLabel numberLabel();
+
+  /** Null unless the label is tags. */
+  default @Nullable TagLabel tagLabel() {
+    return null;
+  }
 
   /** Whether it has inputs that version 0.2.0 would drop, such as {@link DerivedInput}s. */
   default boolean derivesInputs() {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     the inputs, because released clients know only two kinds of those
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
+ * @param tagLabel set if the label is tags
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TablePreparation(
@@ -31,7 +32,8 @@ public record TablePreparation(
     @Nullable String classColumn,
     @Nullable String delimiter,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextColumn> texts,
-    @Nullable NumberLabel numberLabel)
+    @Nullable NumberLabel numberLabel,
+    @Nullable TagLabel tagLabel)
     implements Preparation {
   public TablePreparation(
       List<InputColumn> inputs,
@@ -40,7 +42,8 @@ public record TablePreparation(
       @Nullable String classColumn,
       @Nullable String delimiter,
       @Nullable List<TextColumn> texts,
-      @Nullable NumberLabel numberLabel) {
+      @Nullable NumberLabel numberLabel,
+      @Nullable TagLabel tagLabel) {
     this.inputs = List.copyOf(inputs);
     this.columns = List.copyOf(columns);
     this.header = header;
@@ -48,6 +51,19 @@ public record TablePreparation(
     this.delimiter = delimiter;
     this.texts = texts == null ? List.of() : List.copyOf(texts);
     this.numberLabel = numberLabel;
+    this.tagLabel = tagLabel;
+  }
+
+  /** Creates the preparation of a table with classes or a number. */
+  public TablePreparation(
+      List<InputColumn> inputs,
+      List<String> columns,
+      boolean header,
+      @Nullable String classColumn,
+      @Nullable String delimiter,
+      @Nullable List<TextColumn> texts,
+      @Nullable NumberLabel numberLabel) {
+    this(inputs, columns, header, classColumn, delimiter, texts, numberLabel, null);
   }
 
   /** Creates the preparation of a table with classes. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param columnUses for a table: what becomes of single columns, by name or by number from 1
  * @param textColumns for a table: columns that are learned from as text, by name or by number from
  *     1, unless {@code label} or {@code columnUses} names them
- * @param predict whether the label is classes or a number
+ * @param predict whether the label is classes, a number or tags
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period
  * @param group for a table: the column, by name or by number from 1, whose equal cells keep rows in

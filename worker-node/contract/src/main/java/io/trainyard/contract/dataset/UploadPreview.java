@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
  * @param dataWarnings those of the warnings that concern the honesty of scores, with their options
+ * @param tagLabel set if the label is tags, each of which counts as a class
  * @param foldsLearnAll as in {@link DatasetView}
  * @param horizon set for a forecast, whose items are the examples for its network and not the rows
  */
@@ -41,7 +42,8 @@ public record UploadPreview(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DataWarning> dataWarnings,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Horizon horizon) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Horizon horizon,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -86,7 +88,8 @@ public record UploadPreview(
       @Nullable NumberLabel numberLabel,
       @Nullable List<DataWarning> dataWarnings,
       @Nullable Boolean foldsLearnAll,
-      @Nullable Horizon horizon) {
+      @Nullable Horizon horizon,
+      @Nullable TagLabel tagLabel) {
     this.kind = kind;
     this.itemShape = List.copyOf(itemShape);
     this.columns = List.copyOf(columns);
@@ -102,6 +105,7 @@ public record UploadPreview(
     this.dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
     this.foldsLearnAll = foldsLearnAll;
     this.horizon = horizon;
+    this.tagLabel = tagLabel;
   }
 
   /** Creates the preview of an upload that is no forecast. */
@@ -135,6 +139,7 @@ public record UploadPreview(
         numberLabel,
         dataWarnings,
         foldsLearnAll,
+        null,
         null);
   }
 

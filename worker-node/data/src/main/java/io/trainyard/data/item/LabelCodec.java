@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The bytes of a label in a chunk. Everywhere else, a label is its values: the index of a class, or
- * numbers in their own unit.
+ * The bytes of a label in a chunk. Everywhere else, a label is its values: the index of a class,
+ * numbers in their own unit, or 0 or 1 for each tag.
  */
 public sealed interface LabelCodec {
   /** The codec of a stored dataset. */
@@ -19,6 +19,7 @@ public sealed interface LabelCodec {
     }
     return switch (LabelKind.of(manifest.preparation())) {
       case CLASSES -> new ClassIndex(manifest.classes());
+      case TAGS -> new Tags(manifest.classes());
       case NUMBER ->
           new Level(Objects.requireNonNull(NumberLabel.of(manifest.preparation())).levels());
     };
@@ -39,7 +40,7 @@ public sealed interface LabelCodec {
   /** Describes a value that no label can have; empty for all others. */
   Optional<String> fault(double value);
 
-  /** The class of a label with this first value; numbers count as one class. */
+  /** The class of a label with this first value; numbers and tags count as one class. */
   default int classOf(double value) {
     return 0;
   }
@@ -71,6 +72,33 @@ public sealed interface LabelCodec {
     @Override
     public int classOf(double value) {
       return (int) value;
+    }
+  }
+
+  /** One bit for each tag, from the lowest bit of the first byte on. */
+  record Tags(int values) implements LabelCodec {
+    @Override
+    public int bytes() {
+      return (values + Byte.SIZE - 1) / Byte.SIZE;
+    }
+
+    @Override
+    public void write(double[] label, ByteBuffer into) {
+      byte[] bits = new byte[bytes()];
+      for (int tag = 0; tag < values; tag++) {
+        bits[tag / Byte.SIZE] |= (byte) (label[tag] > 0 ? 1 << (tag % Byte.SIZE) : 0);
+      }
+      into.put(bits);
+    }
+
+    @Override
+    public double read(ByteBuffer chunk, int position, int value) {
+      return (chunk.get(position + value / Byte.SIZE) >> (value % Byte.SIZE)) & 1;
+    }
+
+    @Override
+    public Optional<String> fault(double value) {
+      return Optional.empty();
     }
   }
 

@@ -18,6 +18,18 @@ class LabelCodecTest {
           new NumberLabel.Targets(0, 1000, null, 500, 100));
 
   @Test
+  void tagsTakeOneBitEach() {
+    double[] labels = new Random(1).ints(7 * 9, 0, 2).asDoubleStream().toArray();
+    LabelCodec codec = new LabelCodec.Tags(9);
+    Chunk chunk = chunk(codec, labels);
+
+    assertThat(codec.bytes()).isEqualTo(2);
+    for (int i = 0; i < labels.length; i++) {
+      assertThat(chunk.labelValue(i / 9, i % 9)).isEqualTo(labels[i]);
+    }
+  }
+
+  @Test
   void labelsOfSeveralFloatsReachABatchExactly() {
     Random random = new Random(1);
     for (int values = 1; values <= 5; values++) {

@@ -25,6 +25,7 @@ public final class ModelExports {
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassExport(model.labels(), threshold);
+      case TAGS -> throw new IllegalArgumentException("tags cannot be exported");
       case NUMBER -> {
         NumberLabel number = Objects.requireNonNull(NumberLabel.of(model.preparation()));
         yield new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());

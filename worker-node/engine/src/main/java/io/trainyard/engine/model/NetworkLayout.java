@@ -75,6 +75,7 @@ public record NetworkLayout(
     Target target =
         switch (label) {
           case CLASSES -> new Classes(classes, architecture.labelSmoothing());
+          case TAGS -> throw new IllegalArgumentException("tags cannot be learned");
           case NUMBER -> new Numbers(Objects.requireNonNull(NumberLabel.of(preparation)));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);

@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -169,7 +170,8 @@ final class DatasetPublisher {
         foldsLearnAll(
             Boolean.TRUE.equals(manifest.testDrawn()),
             manifest.training().items() + manifest.validation().items() + manifest.test().items(),
-            manifest.classes()));
+            manifest.classes()),
+        TagLabel.of(manifest.preparation()));
   }
 
   /** Null for no, as in REST. */

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
@@ -152,7 +153,13 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        classItems[chunk.label(i)] += times;
+        if (TagLabel.of(manifest.preparation()) == null) {
+          classItems[chunk.label(i)] += times;
+        } else {
+          for (int tag = 0; tag < classItems.length; tag++) {
+            classItems[tag] += times * (long) chunk.labelValue(i, tag);
+          }
+        }
         if (manifest.numberFormat() == NumberFormat.FLOAT) {
           checkFinite(chunk.item(i).asFloatBuffer());
         }

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -82,9 +83,8 @@ final class UploadReader {
               dataset.arrangement().splits().testDrawn(),
               dataset.items(),
               dataset.balance().counts().size()),
-          Optional.ofNullable(dataset.preparation())
-              .map(Preparation::forecastHorizon)
-              .orElse(null));
+          Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
+          TagLabel.of(dataset.preparation()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

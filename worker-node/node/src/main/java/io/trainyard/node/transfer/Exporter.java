@@ -8,6 +8,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.Problem;
@@ -138,6 +139,7 @@ public final class Exporter {
 
   private static boolean fitsOlderFormat(DatasetManifest manifest) {
     return manifest.labelFloats() == null
+        && TagLabel.of(manifest.preparation()) == null
         && manifest.testDrawn() == null
         && DataKinds.of(manifest).fitsExportFormat2();
   }

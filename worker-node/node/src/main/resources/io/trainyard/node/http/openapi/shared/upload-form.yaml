@@ -50,7 +50,7 @@ multipart/form-data:
           of the folders that are the classes, from 1, or a column of the table beside them.
       predict:
         type: string
-        description: Whether the label is `classes` or a `number`.
+        description: Whether the label is `classes`, a `number` or `tags`.
       mergeClasses:
         type: string
         description: >-
