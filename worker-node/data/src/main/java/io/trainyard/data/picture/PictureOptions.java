@@ -1,7 +1,7 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.picture.folder.LabelChoice;
+import io.trainyard.data.folder.LabelChoice;
 import org.jspecify.annotations.Nullable;
 
 /**

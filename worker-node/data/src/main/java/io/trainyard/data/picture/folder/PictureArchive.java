@@ -5,6 +5,9 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.FilePlaces;
+import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.folder.PlaceDetection;
 import io.trainyard.data.picture.file.PictureDecoder.HeaderCheck;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.staging.DatasetFile;
@@ -24,10 +27,10 @@ import java.util.zip.ZipException;
 /** The pictures of an untrusted zip archive, with their splits and classes. Not thread-safe. */
 public final class PictureArchive implements AutoCloseable {
   private final UntrustedZipFile zip;
-  private final PicturePlaces places;
+  private final FilePlaces places;
   private final UnpackedSizeLimit sizeLimit;
 
-  private PictureArchive(UntrustedZipFile zip, PicturePlaces places) throws IOException {
+  private PictureArchive(UntrustedZipFile zip, FilePlaces places) throws IOException {
     this.zip = zip;
     this.places = places;
     this.sizeLimit = newSizeLimit();

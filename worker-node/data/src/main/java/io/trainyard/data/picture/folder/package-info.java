@@ -1,7 +1,4 @@
-/**
- * Reads archives of pictures: what their folders, tables and file names say about splits and
- * classes.
- */
+/** Unpacks the pictures of an archive, within limits. */
 @NullMarked
 package io.trainyard.data.picture.folder;
 

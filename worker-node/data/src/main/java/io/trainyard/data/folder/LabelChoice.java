@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.LabelKind;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.data.archive.ArchivePath;
@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param note a sentence that says where the classes come from, if not from the folders
  */
-record PicturePlaces(
+public record FilePlaces(
     FolderLayout layout, ClassSource source, Optional<String> note, LabelChoice choice) {
-  SplitAndClass find(ArchivePath picture) {
+  public SplitAndClass find(ArchivePath picture) {
     SplitAndClass place = layout.find(picture);
     return place.className().isPresent()
             && !(source instanceof LabelTable table && table.isAboveFolders())
@@ -22,14 +22,14 @@ record PicturePlaces(
   }
 
   /** What the label is called if it is a number. */
-  Optional<String> numberName() {
+  public Optional<String> numberName() {
     return source instanceof LabelTable table
         ? table.numberName()
         : Optional.of("number").filter(name -> choice.kind() == LabelKind.NUMBER);
   }
 
   /** Whether a file is used although it is no picture: it may be the table with the classes. */
-  boolean isUsed(ArchivePath file) {
+  public boolean isUsed(ArchivePath file) {
     return file.isTable() && source instanceof LabelTable;
   }
 }

@@ -1,7 +1,8 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
@@ -24,8 +25,9 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 
 /** Finds out how an archive tells the splits and classes of its pictures. Used by one thread. */
-final class PlaceDetection {
+public final class PlaceDetection {
   private static final int MAX_TABLES = 5;
+  private static final int MAX_TABLE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
   private static final int MAX_NAMES = 10_000;
 
   private final UntrustedZipFile zip;
@@ -47,7 +49,7 @@ final class PlaceDetection {
    * @param folder for tables that are unpacked meanwhile
    * @param layout still empty
    */
-  static PicturePlaces find(
+  public static FilePlaces find(
       UntrustedZipFile zip, Path folder, FolderLayout layout, LabelChoice choice)
       throws IOException {
     PlaceDetection detection = new PlaceDetection(zip, layout, choice);
@@ -113,9 +115,9 @@ final class PlaceDetection {
         });
   }
 
-  private PicturePlaces places(Path folder) throws IOException {
+  private FilePlaces places(Path folder) throws IOException {
     if (namesWithoutClass.isEmpty()) {
-      return new PicturePlaces(layout, ClassSource.NONE, layout.note(), choice);
+      return new FilePlaces(layout, ClassSource.NONE, layout.note(), choice);
     }
     for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
       Optional<LabelTable> table = readTable(entry, folder);
@@ -127,15 +129,15 @@ final class PlaceDetection {
                 .numberName()
                 .map(column -> ImportNote.NUMBERS_FROM_TABLE.sentence(column, path))
                 .orElseGet(() -> ImportNote.CLASSES_FROM_TABLE.sentence(path));
-        return new PicturePlaces(layout, table.get(), Optional.of(note), choice);
+        return new FilePlaces(layout, table.get(), Optional.of(note), choice);
       }
     }
     if (layout.hasClasses()) {
-      return new PicturePlaces(layout, ClassSource.NONE, layout.note(), choice);
+      return new FilePlaces(layout, ClassSource.NONE, layout.note(), choice);
     }
     if (fileNames.areClasses()) {
       String note = ImportNote.CLASSES_FROM_NAMES.sentence();
-      return new PicturePlaces(layout, fileNames, Optional.of(note), choice);
+      return new FilePlaces(layout, fileNames, Optional.of(note), choice);
     }
     throw DatasetErrors.invalidFile(
             "No classes were found for the pictures in "
@@ -156,7 +158,7 @@ final class PlaceDetection {
   private Optional<LabelTable> readTable(ZipEntry entry, Path folder) throws IOException {
     Path copy = Files.createTempFile(folder, "labels-", ".staged");
     try (InputStream in = zip.open(entry)) {
-      Files.write(copy, in.readNBytes(UnpackedSizeLimit.MAX_FILE_BYTES));
+      Files.write(copy, in.readNBytes(MAX_TABLE_BYTES));
       String name = ArchivePath.parse(entry.getName()).file();
       return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass, choice);
     } finally {

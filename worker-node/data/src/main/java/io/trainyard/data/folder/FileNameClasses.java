@@ -1,4 +1,4 @@
-package io.trainyard.data.picture.folder;
+package io.trainyard.data.folder;
 
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.ClassNumbering;
