@@ -83,15 +83,6 @@ public record ArchivePath(List<String> folders, String file) {
     return TABLES.contains(ending());
   }
 
-  /** The name without the ending of a picture. */
-  public String stem() {
-    return withoutEnding(file);
-  }
-
-  public static String withoutEnding(String name) {
-    return PICTURES.contains(ending(name)) ? name.substring(0, name.lastIndexOf('.')) : name;
-  }
-
   public String ending() {
     return ending(file);
   }

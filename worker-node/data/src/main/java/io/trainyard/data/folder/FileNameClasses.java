@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Classes that stand in the names of pictures before a number, such as cat.1.jpg, cat_001.png and
- * "cat (1).jpg". Not thread-safe.
+ * Classes that stand in the names of files before a number, such as cat.1.jpg, cat_001.png and "cat
+ * (1).jpg". Not thread-safe.
  */
 final class FileNameClasses implements ClassSource {
   /** A name of words before a number, or a number of one or two digits before another one. */
@@ -42,33 +42,38 @@ final class FileNameClasses implements ClassSource {
           "file");
 
   private static final double MIN_SHARE = 0.9;
-  private static final int MIN_PICTURES_PER_CLASS = 3;
+  private static final int MIN_FILES_PER_CLASS = 3;
 
   private final Map<String, Integer> counts = new HashMap<>();
-  private int pictures;
+  private final FileKind kind;
+  private int files;
 
-  /** Adds the name of a training picture. */
-  void add(ArchivePath picture) {
-    pictures++;
+  FileNameClasses(FileKind kind) {
+    this.kind = kind;
+  }
+
+  /** Adds the name of a training file. */
+  void add(ArchivePath file) {
+    files++;
     if (counts.size() <= ClassNumbering.MAX_CLASSES) {
-      classOf(picture).ifPresent(name -> counts.merge(name, 1, Integer::sum));
+      classOf(file).ifPresent(name -> counts.merge(name, 1, Integer::sum));
     }
   }
 
-  /** Whether the names of nearly all pictures form a few groups. */
+  /** Whether the names of nearly all files form a few groups. */
   boolean areClasses() {
     long named = counts.values().stream().mapToInt(Integer::intValue).sum();
     return counts.size() > 1
         && counts.size() <= ClassNumbering.MAX_CLASSES
-        && named >= MIN_SHARE * pictures
-        && named >= (long) MIN_PICTURES_PER_CLASS * counts.size()
+        && named >= MIN_SHARE * files
+        && named >= (long) MIN_FILES_PER_CLASS * counts.size()
         && counts.keySet().stream()
             .noneMatch(name -> NOT_CLASSES.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   @Override
-  public Optional<String> classOf(ArchivePath picture) {
-    Matcher name = NAME.matcher(picture.stem());
+  public Optional<String> classOf(ArchivePath file) {
+    Matcher name = NAME.matcher(kind.stem(file.file()));
     return name.matches()
         ? Optional.of(name.group(1) == null ? name.group(2) : name.group(1))
         : Optional.empty();

@@ -4,10 +4,10 @@ import io.trainyard.contract.dataset.LabelKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the labels of pictures are to come from.
+ * Where the labels of files are to come from.
  *
  * @param classLevel 1 for the outermost folders that can be classes, 2 for those in them
- * @param column of a table beside the pictures, which then counts instead of their folders; null to
+ * @param column of a table beside the files, which then counts instead of their folders; null to
  *     detect it
  * @param kind null for what the table suggests; folders are classes unless this says otherwise
  */
@@ -21,7 +21,7 @@ public record LabelChoice(int classLevel, @Nullable String column, @Nullable Lab
         : new LabelChoice(1, label, kind);
   }
 
-  /** Whether a table counts even for pictures in folders. */
+  /** Whether a table counts even for files in folders. */
   boolean asksForTable() {
     return column != null || kind == LabelKind.NUMBER;
   }

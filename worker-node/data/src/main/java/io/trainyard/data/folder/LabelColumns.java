@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the columns of a table with the names of pictures and with their classes. */
+/** Finds the columns of a table with the names of files and with their classes. */
 final class LabelColumns {
   /** Names of class columns, the most telling ones first. */
   private static final List<String> CLASS_COLUMNS =
@@ -35,18 +35,20 @@ final class LabelColumns {
 
   private final List<String> columns;
   private final List<String> numbers;
-  private final Set<String> pictures;
+  private final Set<String> files;
+  private final FileKind kind;
   private final Map<String, Integer> matches = new HashMap<>();
   private final Map<String, Set<String>> values = new HashMap<>();
 
   /**
    * @param numbers the columns with numbers that are no ids
-   * @param pictures the names of some pictures, without folders and endings
+   * @param files the names of some files, without folders and endings
    */
-  LabelColumns(List<String> columns, List<String> numbers, Set<String> pictures) {
+  LabelColumns(List<String> columns, List<String> numbers, Set<String> files, FileKind kind) {
+    this.kind = kind;
     this.numbers = numbers;
     this.columns = columns;
-    this.pictures = pictures;
+    this.files = files;
   }
 
   void add(Map<String, String> row) {
@@ -54,8 +56,8 @@ final class LabelColumns {
   }
 
   private void add(String column, String cell) {
-    String path = LabelTable.path(cell);
-    if (pictures.contains(path.substring(path.lastIndexOf('/') + 1))) {
+    String path = LabelTable.path(cell, kind);
+    if (files.contains(path.substring(path.lastIndexOf('/') + 1))) {
       matches.merge(column, 1, Integer::sum);
     }
     Set<String> seen = values.computeIfAbsent(column, none -> new HashSet<>());
@@ -64,8 +66,8 @@ final class LabelColumns {
     }
   }
 
-  /** The column that names the most pictures. */
-  Optional<String> picture() {
+  /** The column that names the most files. */
+  Optional<String> file() {
     return matches.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
   }
 
@@ -75,7 +77,7 @@ final class LabelColumns {
    */
   Optional<String> label(LabelChoice choice) {
     List<String> possible =
-        columns.stream().filter(column -> !picture().equals(Optional.of(column))).toList();
+        columns.stream().filter(column -> !file().equals(Optional.of(column))).toList();
     String named = choice.column();
     if (named != null) {
       return Optional.of(find(named, possible));
@@ -87,7 +89,7 @@ final class LabelColumns {
             .or(() -> quantities.size() == 1 ? number(quantities) : Optional.empty());
   }
 
-  private static String find(String named, List<String> possible) {
+  private String find(String named, List<String> possible) {
     return possible.stream()
         .filter(named.strip()::equalsIgnoreCase)
         .findFirst()
@@ -95,8 +97,11 @@ final class LabelColumns {
             () ->
                 DatasetErrors.invalidOption(
                         "label",
-                        "The table beside the pictures has no column \"%s\", but %s."
-                            .formatted(Words.printable(named), Words.some(possible, MAX_NAMED)))
+                        "The table beside the %s has no column \"%s\", but %s."
+                            .formatted(
+                                kind.several(),
+                                Words.printable(named),
+                                Words.some(possible, MAX_NAMED)))
                     .withReason(ReasonCode.UNKNOWN_COLUMN, Words.printable(named)));
   }
 

@@ -16,17 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Classes or numbers that a table beside the pictures lists, with the name of a picture in each
- * row.
- */
+/** Classes or numbers that a table beside the files lists, with the name of a file in each row. */
 final class LabelTable implements ClassSource {
   private final Map<String, String> classes;
   private final Optional<String> numberName;
   private final boolean aboveFolders;
 
+  private final FileKind kind;
+
   private LabelTable(
-      Map<String, String> classes, Optional<String> numberName, boolean aboveFolders) {
+      FileKind kind,
+      Map<String, String> classes,
+      Optional<String> numberName,
+      boolean aboveFolders) {
+    this.kind = kind;
     this.classes = classes;
     this.numberName = numberName;
     this.aboveFolders = aboveFolders;
@@ -36,37 +39,39 @@ final class LabelTable implements ClassSource {
    * Reads a table.
    *
    * @param folder for files that are needed meanwhile
-   * @param pictures the names of some pictures, without folders and endings
-   * @return empty if the file does not list pictures with their labels
-   * @throws TrainyardException INVALID_DATASET if it lists the pictures, but the choice does not
-   *     fit it
+   * @param files the names of some files, without folders and endings
+   * @return empty if it does not list files with their labels
+   * @throws TrainyardException INVALID_DATASET if it lists the files, but the choice does not fit
+   *     it
    */
   static Optional<LabelTable> read(
-      DatasetFile file, Path folder, Set<String> pictures, LabelChoice choice) throws IOException {
+      DatasetFile table, Path folder, Set<String> files, FileKind kind, LabelChoice choice)
+      throws IOException {
     LabelColumns columns;
     try {
-      columns = columns(file, folder, pictures);
+      columns = columns(table, folder, files, kind);
     } catch (TrainyardException e) {
       return Optional.empty(); // It is no table, but for example a licence.
     }
-    Optional<String> label = columns.picture().flatMap(listed -> columns.label(choice));
+    Optional<String> label = columns.file().flatMap(listed -> columns.label(choice));
     if (label.isEmpty()) {
       return Optional.empty();
     }
-    try (TableRows rows = TableRows.open(file, folder)) {
+    try (TableRows rows = TableRows.open(table, folder)) {
       Optional<CellParser> numbers = rows.numberLabel(label.get(), choice.kind());
       return Optional.of(
           new LabelTable(
-              labels(rows, columns.picture().orElseThrow(), label.get(), numbers),
+              kind,
+              labels(rows, kind, columns.file().orElseThrow(), label.get(), numbers),
               numbers.map(parser -> Words.printable(label.get())),
               choice.column() != null));
     }
   }
 
-  private static LabelColumns columns(DatasetFile file, Path folder, Set<String> pictures)
-      throws IOException {
-    try (TableRows rows = TableRows.open(file, folder)) {
-      LabelColumns columns = new LabelColumns(rows.columns(), rows.numberColumns(), pictures);
+  private static LabelColumns columns(
+      DatasetFile table, Path folder, Set<String> files, FileKind kind) throws IOException {
+    try (TableRows rows = TableRows.open(table, folder)) {
+      LabelColumns columns = new LabelColumns(rows.columns(), rows.numberColumns(), files, kind);
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         columns.add(row.get());
       }
@@ -75,7 +80,7 @@ final class LabelTable implements ClassSource {
   }
 
   private static Map<String, String> labels(
-      TableRows rows, String picture, String label, Optional<CellParser> numbers)
+      TableRows rows, FileKind kind, String file, String label, Optional<CellParser> numbers)
       throws IOException {
     Map<String, String> classes = new HashMap<>();
     Map<String, String> names = new HashMap<>();
@@ -85,7 +90,8 @@ final class LabelTable implements ClassSource {
       if (!name.isEmpty()) {
         // One string for each class, not for each row.
         classes.put(
-            path(row.get().getOrDefault(picture, "")), names.computeIfAbsent(name, same -> same));
+            path(row.get().getOrDefault(file, ""), kind),
+            names.computeIfAbsent(name, same -> same));
       }
     }
     return classes;
@@ -101,27 +107,28 @@ final class LabelTable implements ClassSource {
     return numberName;
   }
 
-  /** Whether it also labels pictures whose folders would be their classes. */
+  /** Whether it also labels files whose folders would be their classes. */
   boolean isAboveFolders() {
     return aboveFolders || numberName.isPresent();
   }
 
-  /** The table may name a picture with some of its folders, or without any. */
+  /** The table may name a file with some of its folders, or without any. */
   @Override
-  public Optional<String> classOf(ArchivePath picture) {
-    List<String> folders = picture.folders();
+  public Optional<String> classOf(ArchivePath file) {
+    String stem = kind.stem(file.file());
+    List<String> folders = file.folders();
     for (int from = 0; from < folders.size(); from++) {
-      String path = String.join("/", folders.subList(from, folders.size())) + "/" + picture.stem();
+      String path = String.join("/", folders.subList(from, folders.size())) + "/" + stem;
       if (classes.containsKey(path)) {
         return Optional.of(classes.get(path));
       }
     }
-    return Optional.ofNullable(classes.get(picture.stem()));
+    return Optional.ofNullable(classes.get(stem));
   }
 
-  /** The path of a picture as a table names it, without the ending. */
-  static String path(String cell) {
+  /** The path of a file as a table names it, without the ending. */
+  static String path(String cell, FileKind kind) {
     String path = Normalizer.normalize(cell.strip().replace('\\', '/'), Normalizer.Form.NFC);
-    return ArchivePath.withoutEnding(path.startsWith("./") ? path.substring(2) : path);
+    return kind.stem(path.startsWith("./") ? path.substring(2) : path);
   }
 }

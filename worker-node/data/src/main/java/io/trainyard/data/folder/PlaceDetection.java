@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 
-/** Finds out how an archive tells the splits and classes of its pictures. Used by one thread. */
-public final class PlaceDetection {
+/** Finds out how an archive tells the splits and classes of its files. Used by one thread. */
+final class PlaceDetection {
   private static final int MAX_TABLES = 5;
   private static final int MAX_TABLE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
   private static final int MAX_NAMES = 10_000;
@@ -34,12 +34,16 @@ public final class PlaceDetection {
   private final FolderLayout layout;
   private final LabelChoice choice;
   private final Set<String> namesWithoutClass = new HashSet<>();
-  private final FileNameClasses fileNames = new FileNameClasses();
+  private final FileNameClasses fileNames;
+  private final FileKind kind;
   private final List<ZipEntry> tables = new ArrayList<>();
 
-  private PlaceDetection(UntrustedZipFile zip, FolderLayout layout, LabelChoice choice) {
+  private PlaceDetection(
+      UntrustedZipFile zip, FileKind kind, FolderLayout layout, LabelChoice choice) {
     this.choice = choice;
     this.zip = zip;
+    this.kind = kind;
+    this.fileNames = new FileNameClasses(kind);
     this.layout = layout;
   }
 
@@ -49,23 +53,23 @@ public final class PlaceDetection {
    * @param folder for tables that are unpacked meanwhile
    * @param layout still empty
    */
-  public static FilePlaces find(
-      UntrustedZipFile zip, Path folder, FolderLayout layout, LabelChoice choice)
+  static FilePlaces find(
+      UntrustedZipFile zip, Path folder, FileKind kind, FolderLayout layout, LabelChoice choice)
       throws IOException {
-    PlaceDetection detection = new PlaceDetection(zip, layout, choice);
+    PlaceDetection detection = new PlaceDetection(zip, kind, layout, choice);
     detection.readLayout();
     detection.readNames();
     return detection.places(folder);
   }
 
   private void readLayout() throws IOException {
-    long[] pictures = {0};
+    long[] items = {0};
     LeftOutFiles others = new LeftOutFiles("file", "files");
     LeftOutFiles archives = new LeftOutFiles("archive", "archives");
     zip.forEach(
         (path, entry) -> {
-          if (path.isPicture()) {
-            pictures[0]++;
+          if (kind.counts(path)) {
+            items[0]++;
             layout.add(path);
           } else {
             others.add(path);
@@ -74,27 +78,33 @@ public final class PlaceDetection {
             }
           }
         });
-    if (pictures[0] == 0) {
+    if (items[0] == 0) {
       String name = zip.file().name();
       throw DatasetErrors.invalidFile(
               ArchiveContent.fault(name, others.count(), archives.count(), archives.first())
                   .orElseGet(
                       () ->
                           name
-                              + " has no pictures. "
+                              + " has no "
+                              + kind.several()
+                              + ". "
                               + others.words().replace(" left out", "")
-                              + " Put JPEG, PNG or other pictures into one folder for each class;"
+                              + " Put "
+                              + kind.formats()
+                              + " "
+                              + kind.several()
+                              + " into one folder for each class;"
                               + " unpack archives first."))
-          .withReason(withoutPictures(others.count(), archives.count()), name);
+          .withReason(withoutItems(others.count(), archives.count()), name);
     }
     layout.interpret();
   }
 
-  private static ReasonCode withoutPictures(long files, long archives) {
+  private ReasonCode withoutItems(long files, long archives) {
     if (files == 0) {
       return ReasonCode.FILE_EMPTY;
     }
-    return files == archives ? ReasonCode.FILE_PACKED : ReasonCode.NO_PICTURES;
+    return files == archives ? ReasonCode.FILE_PACKED : kind.none();
   }
 
   private void readNames() throws IOException {
@@ -104,9 +114,9 @@ public final class PlaceDetection {
             tables.add(entry);
           }
           SplitAndClass place = layout.find(path);
-          if (path.isPicture() && (choice.asksForTable() || place.className().isEmpty())) {
+          if (kind.counts(path) && (choice.asksForTable() || place.className().isEmpty())) {
             if (namesWithoutClass.size() < MAX_NAMES) {
-              namesWithoutClass.add(path.stem());
+              namesWithoutClass.add(kind.stem(path.file()));
             }
             if (place.split() == DestinationSplit.TRAINING) {
               fileNames.add(path);
@@ -136,21 +146,27 @@ public final class PlaceDetection {
       return new FilePlaces(layout, ClassSource.NONE, layout.note(), choice);
     }
     if (fileNames.areClasses()) {
-      String note = ImportNote.CLASSES_FROM_NAMES.sentence();
+      String note = kind.classesFromNames().sentence();
       return new FilePlaces(layout, fileNames, Optional.of(note), choice);
     }
     throw DatasetErrors.invalidFile(
-            "No classes were found for the pictures in "
+            "No classes were found for the "
+                + kind.several()
+                + " in "
                 + zip.file().name()
-                + ": put them into one folder for each class, such as cat/1.jpg and dog/1.jpg. At"
+                + ": put them into one folder for each class, such as cat/1."
+                + kind.ending()
+                + " and dog/1."
+                + kind.ending()
+                + ". At"
                 + " least two classes are needed."
                 + (tables.isEmpty()
                     ? ""
                     : " To learn a column of the table beside them, name it with the option label (--label)."))
-        .withReason(ReasonCode.PICTURES_WITHOUT_CLASSES, zip.file().name());
+        .withReason(kind.withoutClasses(), zip.file().name());
   }
 
-  /** A table of sizes or dates may lie beside pictures that have classes. */
+  /** A table of sizes or dates may lie beside files that have classes. */
   private boolean wantsNumbers() {
     return choice.asksForTable() || !(layout.hasClasses() || fileNames.areClasses());
   }
@@ -160,7 +176,7 @@ public final class PlaceDetection {
     try (InputStream in = zip.open(entry)) {
       Files.write(copy, in.readNBytes(MAX_TABLE_BYTES));
       String name = ArchivePath.parse(entry.getName()).file();
-      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass, choice);
+      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass, kind, choice);
     } finally {
       Files.deleteIfExists(copy);
     }

@@ -1,0 +1,49 @@
+package io.trainyard.data.folder;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.ArchivePath;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Which files of an archive are items, and what sentences call them.
+ *
+ * @param one such as "picture"
+ * @param several such as "pictures"
+ * @param formats as in "JPEG, PNG or other pictures", without the last word
+ * @param ending of the files in examples, such as "jpg"
+ * @param classesFromNames says that the names of the files give the classes
+ * @param none the reason for an archive without such files; takes its name
+ * @param withoutClasses the reason if nothing tells their classes; takes its name
+ */
+public record FileKind(
+    Predicate<ArchivePath> isItem,
+    String one,
+    String several,
+    String formats,
+    String ending,
+    ImportNote classesFromNames,
+    ReasonCode none,
+    ReasonCode withoutClasses) {
+  public static final FileKind PICTURES =
+      new FileKind(
+          ArchivePath::isPicture,
+          "picture",
+          "pictures",
+          "JPEG, PNG or other",
+          "jpg",
+          ImportNote.CLASSES_FROM_NAMES,
+          ReasonCode.NO_PICTURES,
+          ReasonCode.PICTURES_WITHOUT_CLASSES);
+
+  boolean counts(ArchivePath path) {
+    return isItem.test(path);
+  }
+
+  /** A name or path without its ending, if that is one of this kind. */
+  String stem(String name) {
+    ArchivePath path = new ArchivePath(List.of(), name);
+    return path.hasEnding() && counts(path) ? name.substring(0, name.lastIndexOf('.')) : name;
+  }
+}
