@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
@@ -17,6 +18,7 @@ import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.series.RecordingArchiveReader;
 import io.trainyard.data.series.SeriesData;
 import io.trainyard.data.series.TableOrSeriesReader;
+import io.trainyard.data.sound.SoundData;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.StoredTablePreparation;
 import io.trainyard.data.table.TableData;
@@ -107,6 +109,11 @@ public final class DataKinds {
     @Override
     public DataKind forecast(ForecastPreparation forecast) {
       return new ForecastData(forecast);
+    }
+
+    @Override
+    public DataKind sound(SoundPreparation sound) {
+      return new SoundData(sound);
     }
   }
 }

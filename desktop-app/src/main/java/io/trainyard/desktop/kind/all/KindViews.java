@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.desktop.kind.ItemDrawing;
@@ -46,6 +47,11 @@ public final class KindViews {
         public ModelItems forecast(ForecastPreparation forecast) {
           return new ForecastItems(forecast);
         }
+
+        @Override
+        public ModelItems sound(SoundPreparation sound) {
+          return new RecordingItems();
+        }
       };
 
   private KindViews() {}
@@ -60,6 +66,7 @@ public final class KindViews {
       case TABLE -> new TableKindView();
       case PICTURE -> new PictureKindView();
       case SERIES -> new RecordingKindView();
+      case SOUND -> new UnknownKindView();
       case FORECAST -> new ForecastKindView();
     };
   }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param cells the cells of the row by the names of their columns, as the table had them. Without a
  *     line, they are restored from the item: rounded, and with gaps filled
  * @param recording set for a recording, whose values are the range of each channel
+ * @param wav a clip of sound as a WAV file in base64: 16 bits, mono, 16 kHz
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemSample(
@@ -34,11 +35,25 @@ public record ItemSample(
     @Nullable String file,
     @Nullable Long line,
     @Nullable Map<String, String> cells,
-    @Nullable RecordingSample recording) {
+    @Nullable RecordingSample recording,
+    @Nullable String wav) {
   public ItemSample {
     cells = cells == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     values = values == null ? null : List.copyOf(values);
     texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+  }
+
+  /** Creates an item that is no clip. */
+  public ItemSample(
+      String label,
+      @Nullable String png,
+      @Nullable List<String> values,
+      @Nullable Map<String, String> texts,
+      @Nullable String file,
+      @Nullable Long line,
+      @Nullable Map<String, String> cells,
+      @Nullable RecordingSample recording) {
+    this(label, png, values, texts, file, line, cells, recording, null);
   }
 
   /** Creates an item that is no recording. */
@@ -69,6 +84,14 @@ public record ItemSample(
 
   public static ItemSample picture(String label, byte[] png) {
     return new ItemSample(label, Base64.getEncoder().encodeToString(png), null);
+  }
+
+  /**
+   * It has no values, but an empty list of them, which released clients expect without a picture.
+   */
+  public static ItemSample clip(String label, byte[] wav) {
+    String file = Base64.getEncoder().encodeToString(wav);
+    return new ItemSample(label, null, List.of(), null, null, null, null, null, file);
   }
 
   public static ItemSample row(String label, List<String> values) {

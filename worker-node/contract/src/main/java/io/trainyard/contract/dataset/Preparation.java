@@ -19,9 +19,14 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = PicturePreparation.class, name = "picture"),
   @JsonSubTypes.Type(value = SeriesPreparation.class, name = "series"),
   @JsonSubTypes.Type(value = ForecastPreparation.class, name = "forecast"),
+  @JsonSubTypes.Type(value = SoundPreparation.class, name = "sound"),
 })
 public sealed interface Preparation
-    permits TablePreparation, PicturePreparation, SeriesPreparation, ForecastPreparation {
+    permits TablePreparation,
+        PicturePreparation,
+        SeriesPreparation,
+        ForecastPreparation,
+        SoundPreparation {
 
   /**
    * One method for each kind of data. Each layer implements it once, where it lists its kinds, so
@@ -35,6 +40,8 @@ public sealed interface Preparation
     R series(SeriesPreparation series);
 
     R forecast(ForecastPreparation forecast);
+
+    R sound(SoundPreparation sound);
   }
 
   /** Calls the method of {@code cases} for this kind of data. */

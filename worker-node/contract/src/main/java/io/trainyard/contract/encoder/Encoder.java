@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The pretrained networks that turn a picture or a text into an embedding, from which an MLP then
- * learns, or that forecast series. Stored models name them by {@link #key}, so neither a key nor
- * its files may ever change.
+ * The pretrained networks that turn a picture, a text or a clip into an embedding, from which an
+ * MLP then learns, or that forecast series. Stored models name them by {@link #key}, so neither a
+ * key nor its files may ever change.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum Encoder {
@@ -20,7 +20,8 @@ public enum Encoder {
   RESNET18("resnet18", Input.PICTURES, 512, EncoderFiles.RESNET18),
   MINILM("minilm", Input.TEXTS, 384, EncoderFiles.MINILM),
   MULTILINGUAL_MINILM("multilingual-minilm", Input.TEXTS, 384, EncoderFiles.MULTILINGUAL_MINILM),
-  CHRONOS_2("chronos-2", Input.SERIES, 0, EncoderFiles.CHRONOS_2);
+  CHRONOS_2("chronos-2", Input.SERIES, 0, EncoderFiles.CHRONOS_2),
+  WHISPER_TINY("whisper-tiny", Input.SOUNDS, 4 * 384, EncoderFiles.WHISPER_TINY);
 
   /** The value of the hyperparameter {@code encoder} for a network that learns from scratch. */
   public static final String NONE = "none";
@@ -29,7 +30,8 @@ public enum Encoder {
   public enum Input {
     PICTURES,
     TEXTS,
-    SERIES
+    SERIES,
+    SOUNDS
   }
 
   private final String key;
@@ -86,7 +88,7 @@ public enum Encoder {
     return input == Input.SERIES;
   }
 
-  /** How many numbers it gives for one picture or text; 0 for series. */
+  /** How many numbers it gives for one picture, text or clip; 0 for series. */
   public int embeddingSize() {
     return embeddingSize;
   }
@@ -99,7 +101,8 @@ public enum Encoder {
   /** The SPDX name of the licence under which its publisher offers it. */
   public String licence() {
     return switch (this) {
-      case DINOV2_SMALL, RESNET18, MINILM, MULTILINGUAL_MINILM, CHRONOS_2 -> "Apache-2.0";
+      case DINOV2_SMALL, RESNET18, MINILM, MULTILINGUAL_MINILM, CHRONOS_2, WHISPER_TINY ->
+          "Apache-2.0";
     };
   }
 

@@ -61,5 +61,14 @@ final class EncoderFiles {
               477_930_472,
               "ddcda3c7508bf2528087723e98a20707cc04b7f370ae275a9fd88078ddba4f42"));
 
+  static final List<WeightsFile> WHISPER_TINY =
+      List.of(
+          new WeightsFile(
+              "openai/whisper-tiny",
+              "169d4a4341b33bc18d8881c4b69c2e104e1cc0af",
+              "model.safetensors",
+              151_061_672,
+              "7ebd0e69e78190ffe1438491fa05cc1f5c1aa3a4c4db3bc1723adbb551ea2395"));
+
   private EncoderFiles() {}
 }

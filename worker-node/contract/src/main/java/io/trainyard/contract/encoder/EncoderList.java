@@ -1,30 +1,40 @@
 package io.trainyard.contract.encoder;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All pretrained encoders.
+ * All pretrained encoders. Clients of version 0.2.0 can read only the inputs of the first list.
  *
  * @param encoders those for pictures and texts
- * @param forecasters those for series; apart, because clients of version 0.2.0 cannot read their
- *     input
+ * @param forecasters those for series
  */
-public record EncoderList(List<EncoderView> encoders, List<EncoderView> forecasters) {
-  public EncoderList(List<EncoderView> encoders, @Nullable List<EncoderView> forecasters) {
+public record EncoderList(
+    List<EncoderView> encoders, List<EncoderView> forecasters, List<EncoderView> soundEncoders) {
+  public EncoderList(
+      List<EncoderView> encoders,
+      @Nullable List<EncoderView> forecasters,
+      @Nullable List<EncoderView> soundEncoders) {
     this.encoders = List.copyOf(encoders);
     this.forecasters = forecasters == null ? List.of() : List.copyOf(forecasters);
+    this.soundEncoders = soundEncoders == null ? List.of() : List.copyOf(soundEncoders);
   }
 
   /** Puts each into its list. */
   public EncoderList(List<EncoderView> all) {
     this(
-        all.stream().filter(one -> one.input() != Encoder.Input.SERIES).toList(),
-        all.stream().filter(one -> one.input() == Encoder.Input.SERIES).toList());
+        taking(all, Set.of(Encoder.Input.PICTURES, Encoder.Input.TEXTS)),
+        taking(all, Set.of(Encoder.Input.SERIES)),
+        taking(all, Set.of(Encoder.Input.SOUNDS)));
+  }
+
+  private static List<EncoderView> taking(List<EncoderView> all, Set<Encoder.Input> inputs) {
+    return all.stream().filter(one -> inputs.contains(one.input())).toList();
   }
 
   public List<EncoderView> all() {
-    return Stream.concat(encoders.stream(), forecasters.stream()).toList();
+    return Stream.of(encoders, forecasters, soundEncoders).flatMap(List::stream).toList();
   }
 }

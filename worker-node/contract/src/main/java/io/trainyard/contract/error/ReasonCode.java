@@ -142,6 +142,10 @@ public enum ReasonCode {
   CHOSE_FOR_TABLE,
   /** The items are recordings. */
   CHOSE_FOR_RECORDINGS,
+  /** The items are sounds (encoder). */
+  CHOSE_SOUND_ENCODER,
+  /** A network of sounds has no pretrained encoder. */
+  LEARNS_FROM_SPECTRUM,
   /** No encoder suits the items (model type). */
   CHOSE_FOR_OTHER_ITEMS,
   /**
@@ -179,6 +183,8 @@ public enum ReasonCode {
   ENCODER_NEEDS_TEXTS,
   /** The encoder forecasts, and the dataset is no forecast (encoder). */
   ENCODER_NEEDS_SERIES,
+  /** The encoder takes sounds, and the dataset has none (encoder). */
+  ENCODER_NEEDS_SOUNDS,
   /** The hyperparameter changes pictures, which an encoder sees only once (its key). */
   SETTING_NOT_WITH_ENCODER,
   /** A request is refused, because a hyperparameter has another value than allowed (its key). */

@@ -1,7 +1,6 @@
 package io.trainyard.contract.run;
 
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.encoder.Encoder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -28,7 +27,7 @@ final class HeadDefaults {
 
   private HeadDefaults() {}
 
-  static Hyperparameters of(Encoder encoder, DatasetView dataset) {
+  static Hyperparameters of(DatasetView dataset) {
     long items = Math.max(1, dataset.trainingItems());
     int batchSize = (int) Math.min(BATCH_SIZE, Long.highestOneBit(items));
     double enough = Math.ceil(FEWEST_ITERATIONS / Math.ceil((double) items / batchSize));
@@ -39,7 +38,6 @@ final class HeadDefaults {
         LEARNING_RATE,
         ModelType.MLP.defaults.seed(),
         Map.of(
-            HyperparameterCatalog.ENCODER.key(), encoder.key(),
             HyperparameterCatalog.UNITS.key(), List.of(Math.max(FEWEST_UNITS, units)),
             HyperparameterCatalog.WEIGHT_DECAY.key(), weightDecay(items),
             HyperparameterCatalog.SCHEDULE.key(), "cosine"));

@@ -22,7 +22,7 @@ final class HyperparameterValidation {
     Map<String, Object> valid = new TreeMap<>();
     values.forEach(
         (field, value) -> {
-          String key = ForecasterField.key(field);
+          String key = EncoderField.key(field);
           if (value != null) {
             valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
           }
@@ -37,7 +37,7 @@ final class HyperparameterValidation {
       @Nullable Map<String, Object> values, Class<? extends Record> request) {
     if (values != null) {
       values.keySet().stream()
-          .filter(field -> find(ForecasterField.key(field)).isEmpty())
+          .filter(field -> find(EncoderField.key(field)).isEmpty())
           .findFirst()
           .ifPresent(
               key -> {

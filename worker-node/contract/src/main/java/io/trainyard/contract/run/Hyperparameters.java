@@ -26,7 +26,7 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ForecasterField.class)
+    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = EncoderField.class)
         Map<String, Object> additional) {
   public static final int MOST_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
@@ -85,10 +85,8 @@ public record Hyperparameters(
 
   /** The default hyperparameters of an MLP with this encoder, which they name. */
   public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
-    if (!encoder.forecasts()) {
-      return HeadDefaults.of(encoder, dataset);
-    }
-    Hyperparameters usual = defaultsOf(ModelType.MLP, dataset);
+    Hyperparameters usual =
+        encoder.forecasts() ? defaultsOf(ModelType.MLP, dataset) : HeadDefaults.of(dataset);
     Map<String, Object> named =
         HyperparameterValidation.merged(
             usual.additional, Map.of(HyperparameterCatalog.ENCODER.key(), encoder.key()));

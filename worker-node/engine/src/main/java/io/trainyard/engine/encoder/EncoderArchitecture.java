@@ -12,6 +12,7 @@ sealed interface EncoderArchitecture {
       case MINILM -> BertGraph.MINILM;
       case MULTILINGUAL_MINILM -> BertGraph.MULTILINGUAL_MINILM;
       case CHRONOS_2 -> ChronosGraph.CHRONOS_2;
+      case WHISPER_TINY -> WhisperGraph.TINY;
     };
   }
 
@@ -40,6 +41,13 @@ sealed interface EncoderArchitecture {
    */
   record ForTexts(int layers, int maxTokens, TokenGraph graph) implements EncoderArchitecture {}
 
+  /**
+   * An encoder of log-mel spectrograms.
+   *
+   * @param gigaflops for a second of sound
+   */
+  record ForSounds(double gigaflops, TokenGraph graph) implements EncoderArchitecture {}
+
   /** A forecaster. */
   record ForSeries(TokenGraph graph) implements EncoderArchitecture {}
 
@@ -48,7 +56,7 @@ sealed interface EncoderArchitecture {
     String add(SafetensorsFile weights, String normalised, int rows, int columns);
   }
 
-  /** The same for the tokens of texts or series. */
+  /** The same for the tokens of texts or series, or the frames of clips. */
   interface TokenGraph {
     String add(SafetensorsFile weights, String tokens);
   }

@@ -52,7 +52,10 @@ final class EncoderLayers {
   }
 
   List<String> withWeights(String layer, String input) {
-    return List.of(input, weights.tensor(layer + ".weight"), weights.tensor(layer + ".bias"));
+    String weight = weights.tensor(layer + ".weight");
+    return weights.has(layer + ".bias")
+        ? List.of(input, weight, weights.tensor(layer + ".bias"))
+        : List.of(input, weight);
   }
 
   /** In the order of operations that ONNX Runtime fuses into one. */
@@ -74,10 +77,17 @@ final class EncoderLayers {
    * @param bias added to the scores of each item's tokens
    */
   String attention(String layer, int heads, Tokens asking, Tokens all, @Nullable String bias) {
-    int width = weights.shape(layer + ".query.bias").get(0);
-    String queries = transpose(inHeads(layer + ".query", asking), 0, 2, 1, 3);
-    String keys = transpose(inHeads(layer + ".key", all), 0, 2, 3, 1);
-    String values = transpose(inHeads(layer + ".value", all), 0, 2, 1, 3);
+    List<String> projections = List.of(layer + ".query", layer + ".key", layer + ".value");
+    return attention(projections, heads, asking, all, bias);
+  }
+
+  /** The same with the names of the layers that give the queries, keys and values. */
+  String attention(
+      List<String> projections, int heads, Tokens asking, Tokens all, @Nullable String bias) {
+    int width = weights.shape(projections.get(0) + ".bias").get(0);
+    String queries = transpose(inHeads(projections.get(0), asking), 0, 2, 1, 3);
+    String keys = transpose(inHeads(projections.get(1), all), 0, 2, 3, 1);
+    String values = transpose(inHeads(projections.get(2), all), 0, 2, 1, 3);
     String scale = number(Math.sqrt((double) heads / width));
     String scores = apply("Mul", apply("MatMul", queries, keys), scale);
     String shares = apply("Softmax", bias == null ? scores : apply("Add", scores, bias));

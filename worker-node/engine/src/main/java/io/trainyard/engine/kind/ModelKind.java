@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
@@ -58,6 +59,13 @@ public interface ModelKind {
 
   /** How a model with such items and this embedding is used without Trainyard. */
   KindExport export(ItemShape item, Optional<Embedding> embedding);
+
+  /**
+   * The sentence that says what a network without a pretrained encoder learns from, if not items.
+   */
+  default Optional<ReasonCode> inPlaceOfEncoder() {
+    return Optional.empty();
+  }
 
   /** Present if answers rest on whole tables, and not on single items. */
   default Optional<WholeTables> wholeTables() {

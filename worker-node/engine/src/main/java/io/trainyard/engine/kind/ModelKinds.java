@@ -5,10 +5,12 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.engine.forecast.ForecastKind;
 import io.trainyard.engine.picture.PictureKind;
 import io.trainyard.engine.recording.RecordingKind;
+import io.trainyard.engine.sound.SoundKind;
 import io.trainyard.engine.table.TableKind;
 import org.jspecify.annotations.Nullable;
 
@@ -47,5 +49,10 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
   @Override
   public ModelKind forecast(ForecastPreparation forecast) {
     return new ForecastKind(forecast);
+  }
+
+  @Override
+  public ModelKind sound(SoundPreparation sound) {
+    return new SoundKind(sound);
   }
 }

@@ -56,6 +56,7 @@ public final class DatasetCompatibility {
         switch (encoder.input()) {
           case PICTURES -> ReasonCode.ENCODER_NEEDS_PICTURES;
           case TEXTS -> ReasonCode.ENCODER_NEEDS_TEXTS;
+          case SOUNDS -> ReasonCode.ENCODER_NEEDS_SOUNDS;
           case SERIES -> ReasonCode.ENCODER_NEEDS_SERIES;
         };
     List<String> fitting = Stream.of(Encoder.values()).filter(fits).map(Encoder::key).toList();

@@ -119,7 +119,8 @@ record ModelChooser(TrainingData data, ClusterMeans cluster) {
   private Recommendation fromScratch(ReasonCode why, Object... moreValues) {
     ModelType model = ModelSuitability.of(data).get(0).model();
     Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
-    return recommend(model, data.defaults(model), CodedReason.of(why, values));
+    Recommendation chosen = recommend(model, data.defaults(model), CodedReason.of(why, values));
+    return data.kind().inPlaceOfEncoder().map(CodedReason::of).map(chosen::because).orElse(chosen);
   }
 
   private CodedReason encodingTime(Encoder encoder) {

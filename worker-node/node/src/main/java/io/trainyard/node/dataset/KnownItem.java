@@ -41,7 +41,8 @@ final class KnownItem {
         origin == null || origin.file().isEmpty() ? null : Words.safe(origin.file()),
         origin == null || origin.line() == 0 ? null : origin.line(),
         cells.isEmpty() ? null : cells,
-        plain.recording());
+        plain.recording(),
+        plain.wav());
   }
 
   private static Map<String, String> originalCells(StoredOrigins stored, ItemOrigin origin) {

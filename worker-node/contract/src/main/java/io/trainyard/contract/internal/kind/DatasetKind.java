@@ -15,7 +15,8 @@ public enum DatasetKind {
   TABLE(DatasetManifest.TABULAR_CLASSIFICATION, null),
   PICTURE(DatasetManifest.IMAGE_CLASSIFICATION, null),
   SERIES(DatasetManifest.SERIES_CLASSIFICATION, new Axes("recordings", "channels", "step")),
-  FORECAST("time-series-forecast", null);
+  FORECAST("time-series-forecast", null),
+  SOUND("audio-classification", null);
 
   private final String key;
   private final @Nullable Axes axes;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Version 0.2.0 refuses an encoder or an input that it does not know, but no unknown field. */
-class ForecasterFieldTest {
+class EncoderFieldTest {
   private static Hyperparameters with(String encoder) {
     return new Hyperparameters(1, 2, 0.1, 3, Map.of("encoder", encoder, "trees", true));
   }

@@ -1,0 +1,48 @@
+package io.trainyard.data.sound;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.kind.DataKind;
+import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.StoredItem;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Clips of sound. */
+public record SoundData(SoundPreparation sound) implements DataKind {
+  @Override
+  public DatasetKind kind() {
+    return DatasetKind.SOUND;
+  }
+
+  @Override
+  public List<String> columns() {
+    return List.of();
+  }
+
+  @Override
+  public ItemSample sample(String label, StoredItem item, int pictureSide) {
+    float[] samples = item.floats();
+    return ItemSample.clip(
+        label, PlainWav.of(Arrays.copyOf(samples, SoundPreparation.length(samples))));
+  }
+
+  @Override
+  public Optional<String> importFault(DatasetManifest manifest) {
+    return sound.itemShape().equals(manifest.itemShape())
+            && manifest.numberFormat() == NumberFormat.FLOAT
+        ? Optional.empty()
+        : Optional.of("its items do not fit its clips");
+  }
+
+  @Override
+  public ItemPreparer preparer(ItemShape shape) {
+    throw new UnsupportedOperationException("audio: write the preparer");
+  }
+}

@@ -1,0 +1,123 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.EncoderArchitecture.ForSounds;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The embedding of clips, from their log-mel spectrogram: by a pretrained encoder, or without one
+ * the mean, deviation and change of each band. Stored models depend on its numbers.
+ *
+ * @param samples of an item
+ */
+public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements Embedding {
+  private static final double GIGAFLOPS_OF_SPECTRUM = 0.05;
+  private static final int SECONDS_PER_JOB = 120;
+  private static final int MOST_ITEMS_PER_JOB = 128;
+
+  /** The memory of encoding a clip. */
+  private static final long BYTES_OF_SAMPLE = 250;
+
+  @Override
+  public void check(ItemShape item) {
+    if (!item.equals(ItemShape.of(samples))
+        || encoder.filter(used -> used.input() != Encoder.Input.SOUNDS).isPresent()) {
+      throw new IllegalArgumentException(id() + " cannot take items of " + item);
+    }
+  }
+
+  @Override
+  public int size() {
+    return encoder.map(Encoder::embeddingSize).orElse(BandStatistics.SIZE);
+  }
+
+  @Override
+  public String id() {
+    return encoder.map(Encoder::key).orElse("spectrum") + "/1/" + samples;
+  }
+
+  @Override
+  public int itemsPerJob() {
+    return Math.min(MOST_ITEMS_PER_JOB, SECONDS_PER_JOB * SoundPreparation.RATE / samples);
+  }
+
+  @Override
+  public double gigaflopsPerItem() {
+    double ofSecond = encoder.isEmpty() ? GIGAFLOPS_OF_SPECTRUM : architecture().gigaflops();
+    return ofSecond * samples / SoundPreparation.RATE;
+  }
+
+  @Override
+  public Embedder open(WeightsSource weights) throws IOException {
+    OnnxGraph graph = OnnxGraph.forEncoders();
+    String bands =
+        spectrogram(graph, EncoderSession.input(graph, TensorType.FLOAT, List.of(samples)));
+    EncoderSession session;
+    if (encoder.isEmpty()) {
+      session = EncoderSession.open(graph, null, new BandStatistics(graph).of(bands), size());
+    } else {
+      SafetensorsFile file =
+          SafetensorsFile.referredToBy(graph, weights.path(encoder.get().files().get(0)));
+      session = EncoderSession.open(file, architecture().graph().add(file, bands), size());
+    }
+    return new NumbersEmbedder(session, samples, BYTES_OF_SAMPLE * samples);
+  }
+
+  /**
+   * Adds the embedding with its weights to a graph from {@link OnnxGraph#forEncoders}.
+   *
+   * @param clips a row of samples for each, of any length
+   */
+  public String addTo(OnnxGraph graph, String clips, WeightsSource weights) throws IOException {
+    String bands = spectrogram(graph, clips);
+    if (encoder.isEmpty()) {
+      return new BandStatistics(graph).of(bands);
+    }
+    SafetensorsFile file =
+        SafetensorsFile.containedIn(graph, weights.path(encoder.get().files().get(0)));
+    return architecture().graph().add(file, bands);
+  }
+
+  private String spectrogram(OnnxGraph graph, String clips) {
+    return new LogMel(graph).of(heard(graph, clips));
+  }
+
+  /** Cuts the clips to an item, and then to {@link SoundPreparation#length}. */
+  private String heard(OnnxGraph graph, String clips) {
+    String least = graph.integers(SoundPreparation.MIN_SAMPLES);
+    String filled =
+        graph.add("Pad", List.of(clips, graph.integers(0, 0, 0, SoundPreparation.MIN_SAMPLES)));
+    String items = first(graph, filled, graph.integers(samples));
+    String loudest =
+        graph.add("ReduceMax", List.of(graph.add("Abs", List.of(items)), graph.integers(0)));
+    // With a 1 in front, the position of the last 1 is the length, also of silence.
+    String sounding =
+        graph.add(
+            "Concat",
+            List.of(graph.floats(List.of(1, 1), 1), graph.add("Sign", List.of(loudest))),
+            OnnxAttribute.of("axis", 1));
+    String length =
+        graph.add(
+            "ArgMax",
+            List.of(sounding),
+            OnnxAttribute.of("axis", 1),
+            OnnxAttribute.of("keepdims", 0),
+            OnnxAttribute.of("select_last_index", 1));
+    return first(graph, items, graph.add("Max", List.of(length, least)));
+  }
+
+  private static String first(OnnxGraph graph, String rows, String length) {
+    return graph.add("Slice", List.of(rows, graph.integers(0), length, graph.integers(1)));
+  }
+
+  private ForSounds architecture() {
+    return EncoderArchitecture.of(encoder.orElseThrow(), ForSounds.class);
+  }
+}

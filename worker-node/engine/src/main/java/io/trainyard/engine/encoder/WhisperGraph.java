@@ -1,0 +1,87 @@
+package io.trainyard.engine.encoder;
+
+import io.trainyard.engine.encoder.EncoderArchitecture.ForSounds;
+import io.trainyard.engine.encoder.EncoderLayers.Tokens;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The encoder of Whisper, on a clip of its own length instead of 30 s. Its embedding has the mean
+ * token after each layer: the first layers tell noises apart, and the last ones words.
+ */
+final class WhisperGraph {
+  static final ForSounds TINY =
+      new ForSounds(1.0, (weights, spectrogram) -> new WhisperGraph(weights).add(spectrogram));
+
+  private static final int LAYERS = 4;
+  private static final int WIDTH = 384;
+  private static final int HEADS = 6;
+  private static final float EPSILON = 1e-5f;
+  private static final String ENCODER = "model.encoder.";
+  private static final List<String> PROJECTIONS = List.of(".q_proj", ".k_proj", ".v_proj");
+
+  private final SafetensorsFile weights;
+  private final OnnxGraph graph;
+  private final EncoderLayers layers;
+
+  private WhisperGraph(SafetensorsFile weights) {
+    this.weights = weights;
+    this.graph = weights.graph();
+    this.layers = new EncoderLayers(weights);
+  }
+
+  private String add(String spectrogram) {
+    String tokens =
+        layers.transpose(convolution("conv2", 2, convolution("conv1", 1, spectrogram)), 0, 2, 1);
+    String shape = layers.apply("Shape", tokens);
+    String inHeads =
+        layers.concat(0, layers.slice(shape, 0, 0, 2), graph.integers(HEADS, WIDTH / HEADS));
+    String state = layers.reshape(layers.apply("Add", tokens, positions(shape)), -1, WIDTH);
+    String normal = normalised(0, state);
+    List<String> means = new ArrayList<>();
+    for (int layer = 0; layer < LAYERS; layer++) {
+      state = block(ENCODER + "layers." + layer, state, new Tokens(normal, inHeads));
+      normal = normalised(layer + 1, state);
+      means.add(meanToken(layers.apply("Reshape", normal, shape)));
+    }
+    return layers.concat(1, means.toArray(String[]::new));
+  }
+
+  private String convolution(String layer, long stride, String frames) {
+    return layers.gelu(
+        graph.add(
+            "Conv",
+            layers.withWeights(ENCODER + layer, frames),
+            OnnxAttribute.of("strides", new long[] {stride}),
+            OnnxAttribute.of("pads", new long[] {1, 1})));
+  }
+
+  private String positions(String shape) {
+    String table = weights.tensor(ENCODER + "embed_positions.weight");
+    return layers.apply("Slice", table, graph.integers(0), layers.slice(shape, 0, 1, 2));
+  }
+
+  /** The state as a layer reads it, or as the decoder does. */
+  private String normalised(int layer, String state) {
+    String norm = layer == LAYERS ? "layer_norm" : "layers." + layer + ".self_attn_layer_norm";
+    return layers.layerNorm(ENCODER + norm, state, EPSILON);
+  }
+
+  private String block(String layer, String state, Tokens normal) {
+    String attention = layer + ".self_attn";
+    List<String> projections = PROJECTIONS.stream().map(name -> attention + name).toList();
+    String attended = layers.attention(projections, HEADS, normal, normal, null);
+    String mixed = layers.apply("Add", state, layers.linear(attention + ".out_proj", attended));
+    String hidden =
+        layers.linear(
+            layer + ".fc1", layers.layerNorm(layer + ".final_layer_norm", mixed, EPSILON));
+    return layers.apply("Add", mixed, layers.linear(layer + ".fc2", layers.gelu(hidden)));
+  }
+
+  private String meanToken(String tokens) {
+    String mean = layers.reshape(layers.apply("ReduceMean", tokens, graph.integers(1)), -1, WIDTH);
+    return layers.withLength(mean, Math.sqrt(WIDTH));
+  }
+}
