@@ -22,7 +22,7 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
       return LocalFormats.NONE;
     }
     return switch (metric) {
-      case ACCURACY -> texts.get("format.percent", texts.formats().fixed(100 * value, 2));
+      case ACCURACY, F1 -> texts.get("format.percent", texts.formats().fixed(100 * value, 2));
       case LOSS -> texts.formats().loss(value);
       case ERROR -> texts.formats().amount(value);
     };

@@ -22,7 +22,7 @@ public final class ScoreText {
       return "-";
     }
     return switch (score.metric()) {
-      case ACCURACY -> QuantityFormat.percent(score.value());
+      case ACCURACY, F1 -> QuantityFormat.percent(score.value());
       case LOSS -> QuantityFormat.loss(score.value());
       case ERROR -> QuantityFormat.amount(score.value());
     };

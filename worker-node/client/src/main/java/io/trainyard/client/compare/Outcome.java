@@ -163,7 +163,8 @@ public record Outcome(
   }
 
   public @Nullable Score testScore() {
-    return Score.of(testAccuracy, testError);
+    Score score = Score.of(testAccuracy, testError);
+    return score == null ? null : score.as(scoreMetric());
   }
 
   /** The score on the validation split after each epoch. */
@@ -173,6 +174,8 @@ public record Outcome(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    return validationError == null && testError == null ? ScoreMetric.ACCURACY : ScoreMetric.ERROR;
+    return validationError == null && testError == null
+        ? Estimate.shareOf(estimate)
+        : ScoreMetric.ERROR;
   }
 }

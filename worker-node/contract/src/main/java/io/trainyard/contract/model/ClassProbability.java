@@ -8,7 +8,8 @@ import java.math.RoundingMode;
  *
  * @param index number of the class, from 0
  * @param label name of the class
- * @param probability from 0 to 1; the probabilities of all classes add up to 1
+ * @param probability from 0 to 1; the probabilities of all classes add up to 1, but not those of
+ *     tags
  */
 public record ClassProbability(int index, String label, double probability) {
   private static final int DECIMALS = 6;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfamiliarCells the first few cells that make a row unfamiliar; null if there are none
  * @param notes about cells of this row that were unreadable or filled, one sentence each; null if
  *     there are none
+ * @param tags set if the label is tags; {@code classes} then has all tags, the given ones first
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemPrediction(
@@ -27,11 +28,25 @@ public record ItemPrediction(
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
     @Nullable List<UnfamiliarCell> unfamiliarCells,
-    @Nullable List<String> notes) {
+    @Nullable List<String> notes,
+    @Nullable PredictedTags tags) {
   public ItemPrediction {
     classes = List.copyOf(classes);
     unfamiliarCells = Remarks.unlessEmpty(unfamiliarCells);
     notes = Remarks.unlessEmpty(notes);
+  }
+
+  /** The prediction of a class or a number. */
+  public ItemPrediction(
+      String item,
+      List<ClassProbability> classes,
+      @Nullable PictureUse picture,
+      @Nullable String error,
+      @Nullable PredictedNumber number,
+      @Nullable Boolean unfamiliar,
+      @Nullable List<UnfamiliarCell> unfamiliarCells,
+      @Nullable List<String> notes) {
+    this(item, classes, picture, error, number, unfamiliar, unfamiliarCells, notes, null);
   }
 
   /** The prediction of a class. */

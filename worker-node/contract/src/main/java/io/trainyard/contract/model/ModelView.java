@@ -78,7 +78,7 @@ public record ModelView(
 
   public Score testScore() {
     return testError == null
-        ? ScoreMetric.ACCURACY.of(testAccuracy)
+        ? Estimate.shareOf(estimate).of(testAccuracy)
         : ScoreMetric.ERROR.of(testError);
   }
 }

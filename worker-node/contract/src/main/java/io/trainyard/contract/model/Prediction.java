@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param number set if the label is a number; {@code classes} is then empty
  * @param unfamiliar whether the item is unlike the training data; null if the model cannot tell
  * @param unfamiliarCells the first few cells that make a row unfamiliar; null if there are none
+ * @param tags set if the label is tags; {@code classes} then has all tags, the given ones first
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Prediction(
@@ -40,11 +41,48 @@ public record Prediction(
     @Nullable List<String> notes,
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
-    @Nullable List<UnfamiliarCell> unfamiliarCells) {
+    @Nullable List<UnfamiliarCell> unfamiliarCells,
+    @Nullable PredictedTags tags) {
   public Prediction {
     classes = List.copyOf(classes);
     notes = Remarks.unlessEmpty(notes);
     unfamiliarCells = Remarks.unlessEmpty(unfamiliarCells);
+  }
+
+  /** The prediction of a class or a number. */
+  public Prediction(
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      Stage stage,
+      String blobId,
+      int epoch,
+      long iteration,
+      List<ClassProbability> classes,
+      @Nullable PictureUse picture,
+      double milliseconds,
+      boolean loaded,
+      @Nullable List<String> notes,
+      @Nullable PredictedNumber number,
+      @Nullable Boolean unfamiliar,
+      @Nullable List<UnfamiliarCell> unfamiliarCells) {
+    this(
+        runId,
+        runName,
+        model,
+        stage,
+        blobId,
+        epoch,
+        iteration,
+        classes,
+        picture,
+        milliseconds,
+        loaded,
+        notes,
+        number,
+        unfamiliar,
+        unfamiliarCells,
+        null);
   }
 
   /** The prediction of a class. */
@@ -112,9 +150,9 @@ public record Prediction(
     return with(classes, about);
   }
 
-  /** The same prediction with at most so many classes. */
+  /** The same prediction with at most so many classes; all tags stay. */
   public Prediction withTop(int top) {
-    return with(classes.subList(0, Math.min(top, classes.size())), notes);
+    return tags != null ? this : with(classes.subList(0, Math.min(top, classes.size())), notes);
   }
 
   /** Why the item is unfamiliar, then the notes. */
@@ -138,7 +176,8 @@ public record Prediction(
         about,
         number,
         unfamiliar,
-        unfamiliarCells);
+        unfamiliarCells,
+        tags);
   }
 
   /** Whether the model is finished. */

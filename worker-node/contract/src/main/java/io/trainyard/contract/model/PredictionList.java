@@ -62,6 +62,7 @@ public record PredictionList(
         item.notes(),
         item.number(),
         item.unfamiliar(),
-        item.unfamiliarCells());
+        item.unfamiliarCells(),
+        item.tags());
   }
 }

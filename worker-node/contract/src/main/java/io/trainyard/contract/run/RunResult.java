@@ -230,12 +230,13 @@ public record RunResult(
   }
 
   public @Nullable Score validationScore() {
-    return Score.of(validationAccuracy, validationError);
+    Score score = Score.of(validationAccuracy, validationError);
+    return score == null ? null : score.as(Estimate.shareOf(estimate));
   }
 
   public Score testScore() {
     return testErrors == null
-        ? ScoreMetric.ACCURACY.of(testAccuracy)
+        ? Estimate.shareOf(estimate).of(testAccuracy)
         : ScoreMetric.ERROR.of(testErrors.error());
   }
 }

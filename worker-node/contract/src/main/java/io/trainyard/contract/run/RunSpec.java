@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
  * @param newerDataset true if workers of 0.2.0 would misread the dataset: it has derived inputs, or
  *     test items that the folds learn. Otherwise null
+ * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
+ *     that in {@code predict}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -27,9 +29,24 @@ public record RunSpec(
     @Nullable Integer workers,
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
-    @Nullable Boolean newerDataset) {
+    @Nullable Boolean newerDataset,
+    @Nullable Boolean predictsTags) {
   public RunSpec {
     tags = List.copyOf(tags);
+  }
+
+  /** The settings of a run with classes or a number. */
+  public RunSpec(
+      ModelType model,
+      String dataset,
+      Hyperparameters hyperparameters,
+      @Nullable String name,
+      List<String> tags,
+      @Nullable Integer workers,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict,
+      @Nullable Boolean newerDataset) {
+    this(model, dataset, hyperparameters, name, tags, workers, choice, predict, newerDataset, null);
   }
 
   /** The settings of a run on a dataset without derived inputs. */
@@ -69,13 +86,31 @@ public record RunSpec(
   /** A copy with this name. */
   public RunSpec withName(String newName) {
     return new RunSpec(
-        model, dataset, hyperparameters, newName, tags, workers, choice, predict, newerDataset);
+        model,
+        dataset,
+        hyperparameters,
+        newName,
+        tags,
+        workers,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags);
   }
 
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, why, predict, newerDataset);
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        why,
+        predict,
+        newerDataset,
+        predictsTags);
   }
 
   /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
@@ -90,12 +125,28 @@ public record RunSpec(
 
   /** A copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
+    boolean ofTags = kind == LabelKind.TAGS;
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, choice, kind, newerDataset);
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        ofTags ? null : kind,
+        newerDataset,
+        ofTags ? true : null);
+  }
+
+  /** What {@link #withPredict} was given. */
+  public @Nullable LabelKind labelKind() {
+    return predictsTags == null ? predict : LabelKind.TAGS;
   }
 
   /** A copy that records whether older workers would misread its dataset. */
   public RunSpec withNewerDataset(@Nullable Boolean has) {
-    return new RunSpec(model, dataset, hyperparameters, name, tags, workers, choice, predict, has);
+    return new RunSpec(
+        model, dataset, hyperparameters, name, tags, workers, choice, predict, has, predictsTags);
   }
 }

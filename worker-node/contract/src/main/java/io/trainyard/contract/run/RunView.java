@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param workerLimit why that is only one although more were requested, else null
  * @param choice why the master has chosen the model type; null if the request named it
  * @param predict NUMBER if the label is a number, otherwise null
+ * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
+ *     that in {@code predict}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -72,7 +74,8 @@ public record RunView(
     @Nullable Integer workers,
     @Nullable CodedReason workerLimit,
     @Nullable ModelChoice choice,
-    @Nullable LabelKind predict) {
+    @Nullable LabelKind predict,
+    @Nullable Boolean predictsTags) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -82,8 +85,53 @@ public record RunView(
     attempts = List.copyOf(attempts);
   }
 
+  /** A run with classes or a number. */
+  public RunView(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      Instant since,
+      String reason,
+      ModelType model,
+      String dataset,
+      @Nullable String datasetId,
+      Hyperparameters settings,
+      List<String> tags,
+      @Nullable String notes,
+      boolean archived,
+      int priority,
+      @Nullable Lineage parent,
+      int attempt,
+      int losses,
+      @Nullable String worker,
+      Instant submitted,
+      @Nullable Instant startedAt,
+      @Nullable Instant endedAt,
+      @Nullable Checkpoint saved,
+      List<Steering> steering,
+      @Nullable RunProgress progress,
+      @Nullable RunResult result,
+      @Nullable RunError error,
+      List<AttemptView> attempts,
+      @Nullable Origin origin,
+      @Nullable Trial trial,
+      @Nullable CodedReason coded,
+      @Nullable Integer workers,
+      @Nullable CodedReason limit,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict) {
+    this(
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, trial, coded, workers, limit, choice,
+        predict, null);
+  }
+
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
+    if (predictsTags != null) {
+      return ScoreMetric.F1;
+    }
     boolean number =
         (result == null ? predict == LabelKind.NUMBER : Score.errorOf(testScore()) != null)
             || (progress != null && progress.validationError() != null)
@@ -114,7 +162,7 @@ public record RunView(
       ModelType model,
       String dataset,
       @Nullable String datasetId,
-      Hyperparameters hyperparameters,
+      Hyperparameters settings,
       List<String> tags,
       @Nullable String notes,
       boolean archived,
@@ -123,10 +171,10 @@ public record RunView(
       int attempt,
       int losses,
       @Nullable String worker,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant startedAt,
       @Nullable Instant endedAt,
-      @Nullable Checkpoint checkpoint,
+      @Nullable Checkpoint saved,
       List<Steering> steering,
       @Nullable RunProgress progress,
       @Nullable RunResult result,
@@ -134,42 +182,13 @@ public record RunView(
       List<AttemptView> attempts,
       @Nullable Origin origin,
       @Nullable Trial trial,
-      @Nullable CodedReason codedReason,
+      @Nullable CodedReason coded,
       @Nullable Integer workers,
-      @Nullable CodedReason workerLimit) {
+      @Nullable CodedReason limit) {
     this(
-        runId,
-        name,
-        state,
-        since,
-        reason,
-        model,
-        dataset,
-        datasetId,
-        hyperparameters,
-        tags,
-        notes,
-        archived,
-        priority,
-        parent,
-        attempt,
-        losses,
-        worker,
-        submittedAt,
-        startedAt,
-        endedAt,
-        checkpoint,
-        steering,
-        progress,
-        result,
-        error,
-        attempts,
-        origin,
-        trial,
-        codedReason,
-        workers,
-        workerLimit,
-        null,
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, trial, coded, workers, limit, null,
         null);
   }
 
@@ -183,7 +202,7 @@ public record RunView(
       ModelType model,
       String dataset,
       @Nullable String datasetId,
-      Hyperparameters hyperparameters,
+      Hyperparameters settings,
       List<String> tags,
       @Nullable String notes,
       boolean archived,
@@ -192,10 +211,10 @@ public record RunView(
       int attempt,
       int losses,
       @Nullable String worker,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant startedAt,
       @Nullable Instant endedAt,
-      @Nullable Checkpoint checkpoint,
+      @Nullable Checkpoint saved,
       List<Steering> steering,
       @Nullable RunProgress progress,
       @Nullable RunResult result,
@@ -203,40 +222,12 @@ public record RunView(
       List<AttemptView> attempts,
       @Nullable Origin origin,
       @Nullable Trial trial,
-      @Nullable CodedReason codedReason,
+      @Nullable CodedReason coded,
       @Nullable Integer workers) {
     this(
-        runId,
-        name,
-        state,
-        since,
-        reason,
-        model,
-        dataset,
-        datasetId,
-        hyperparameters,
-        tags,
-        notes,
-        archived,
-        priority,
-        parent,
-        attempt,
-        losses,
-        worker,
-        submittedAt,
-        startedAt,
-        endedAt,
-        checkpoint,
-        steering,
-        progress,
-        result,
-        error,
-        attempts,
-        origin,
-        trial,
-        codedReason,
-        workers,
-        null);
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, trial, coded, workers, null);
   }
 
   /** A run whose number of workers is unknown. */
@@ -249,7 +240,7 @@ public record RunView(
       ModelType model,
       String dataset,
       @Nullable String datasetId,
-      Hyperparameters hyperparameters,
+      Hyperparameters settings,
       List<String> tags,
       @Nullable String notes,
       boolean archived,
@@ -258,10 +249,10 @@ public record RunView(
       int attempt,
       int losses,
       @Nullable String worker,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant startedAt,
       @Nullable Instant endedAt,
-      @Nullable Checkpoint checkpoint,
+      @Nullable Checkpoint saved,
       List<Steering> steering,
       @Nullable RunProgress progress,
       @Nullable RunResult result,
@@ -269,38 +260,11 @@ public record RunView(
       List<AttemptView> attempts,
       @Nullable Origin origin,
       @Nullable Trial trial,
-      @Nullable CodedReason codedReason) {
+      @Nullable CodedReason coded) {
     this(
-        runId,
-        name,
-        state,
-        since,
-        reason,
-        model,
-        dataset,
-        datasetId,
-        hyperparameters,
-        tags,
-        notes,
-        archived,
-        priority,
-        parent,
-        attempt,
-        losses,
-        worker,
-        submittedAt,
-        startedAt,
-        endedAt,
-        checkpoint,
-        steering,
-        progress,
-        result,
-        error,
-        attempts,
-        origin,
-        trial,
-        codedReason,
-        null);
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, trial, coded, null);
   }
 
   /** A run that is not part of a search. */
@@ -313,7 +277,7 @@ public record RunView(
       ModelType model,
       String dataset,
       @Nullable String datasetId,
-      Hyperparameters hyperparameters,
+      Hyperparameters settings,
       List<String> tags,
       @Nullable String notes,
       boolean archived,
@@ -322,10 +286,10 @@ public record RunView(
       int attempt,
       int losses,
       @Nullable String worker,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant startedAt,
       @Nullable Instant endedAt,
-      @Nullable Checkpoint checkpoint,
+      @Nullable Checkpoint saved,
       List<Steering> steering,
       @Nullable RunProgress progress,
       @Nullable RunResult result,
@@ -333,35 +297,9 @@ public record RunView(
       List<AttemptView> attempts,
       @Nullable Origin origin) {
     this(
-        runId,
-        name,
-        state,
-        since,
-        reason,
-        model,
-        dataset,
-        datasetId,
-        hyperparameters,
-        tags,
-        notes,
-        archived,
-        priority,
-        parent,
-        attempt,
-        losses,
-        worker,
-        submittedAt,
-        startedAt,
-        endedAt,
-        checkpoint,
-        steering,
-        progress,
-        result,
-        error,
-        attempts,
-        origin,
-        null,
-        null);
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, null, null);
   }
 
   /** Whether its model has trees, or is to get them. */

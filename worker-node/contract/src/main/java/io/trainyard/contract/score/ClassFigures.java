@@ -5,13 +5,16 @@ import io.trainyard.contract.run.ClassAccuracy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How well a model finds one class.
+ * How well a model finds one class or tag.
  *
  * @param items how many items have this class
  * @param correct how many of them got it
  * @param predicted how many items of any class got it
  * @param precision correct of predicted; null if the class is never predicted
  * @param recall correct of items; null without items
+ * @param threshold for a tag: the probability from which it is given
+ * @param sureness for a tag that was given: its mean probability there. Well calibrated, that is
+ *     near the precision
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClassFigures(
@@ -20,7 +23,20 @@ public record ClassFigures(
     long correct,
     long predicted,
     @Nullable Double precision,
-    @Nullable Double recall) {
+    @Nullable Double recall,
+    @Nullable Double threshold,
+    @Nullable Double sureness) {
+
+  /** The figures of a class. */
+  public ClassFigures(
+      String name,
+      long items,
+      long correct,
+      long predicted,
+      @Nullable Double precision,
+      @Nullable Double recall) {
+    this(name, items, correct, predicted, precision, recall, null, null);
+  }
 
   public static ClassFigures of(ClassAccuracy counts) {
     return new ClassFigures(
@@ -30,5 +46,10 @@ public record ClassFigures(
         counts.predicted(),
         counts.predicted() == 0 ? null : (double) counts.correct() / counts.predicted(),
         counts.items() == 0 ? null : counts.accuracy());
+  }
+
+  public ClassFigures ofTag(double from, @Nullable Double meanProbability) {
+    return new ClassFigures(
+        name, items, correct, predicted, precision, recall, from, meanProbability);
   }
 }

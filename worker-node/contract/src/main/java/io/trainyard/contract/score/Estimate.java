@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     are equal
  * @param span only for a forecast, whose items are the values of its backtests, and whose baseline
  *     repeats the last season
+ * @param tags only for tags. All figures are then of the micro F1, although the metric is named
+ *     {@code accuracy} for released clients; the baseline always gives the most frequent tags
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -34,7 +36,8 @@ public record Estimate(
     long items,
     @Nullable Double rmse,
     @Nullable Double r2,
-    @Nullable ForecastSpan span) {
+    @Nullable ForecastSpan span,
+    @Nullable TagRates tags) {
 
   public Estimate {
     if (metric == null
@@ -43,6 +46,20 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that is not of tags. */
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2,
+      @Nullable ForecastSpan span) {
+    this(metric, value, low, high, baseline, items, rmse, r2, span, null);
   }
 
   /** An estimate that is not of a forecast. */
@@ -56,6 +73,10 @@ public record Estimate(
       @Nullable Double rmse,
       @Nullable Double r2) {
     this(metric, value, low, high, baseline, items, rmse, r2, null);
+  }
+
+  public Estimate withTags(@Nullable TagRates rates) {
+    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, rates);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {
@@ -119,12 +140,20 @@ public record Estimate(
 
   /** Throws an IllegalArgumentException for a metric that this version does not know. */
   public Score score() {
+    if (tags != null) {
+      return ScoreMetric.F1.of(value);
+    }
     return Stream.of(ScoreMetric.values())
         .filter(known -> known.word().equals(metric))
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException("an estimate of " + Words.printable(metric)))
         .of(value);
+  }
+
+  /** What the fields for the accuracy measure in a record that has this estimate. */
+  public static ScoreMetric shareOf(@Nullable Estimate estimate) {
+    return estimate == null || estimate.tags == null ? ScoreMetric.ACCURACY : ScoreMetric.F1;
   }
 
   /** Whether even the bad end of the interval is better than guessing. */

@@ -24,7 +24,7 @@ public record RoundedEstimate(
             0, Math.min(MOST_PERCENT_DECIMALS, decimals(100 * (share.high() - share.low()) / 2)));
     BigDecimal baseline = percent(share.baseline(), decimals, RoundingMode.HALF_UP);
     return new RoundedEstimate(
-        ScoreMetric.ACCURACY,
+        share.score().metric(),
         percent(share.value(), decimals, RoundingMode.HALF_UP),
         percent(share.low(), decimals, RoundingMode.FLOOR),
         percent(share.high(), decimals, RoundingMode.CEILING),

@@ -21,9 +21,9 @@ public record Score(ScoreMetric metric, double value) {
     return accuracy == null ? null : ScoreMetric.ACCURACY.of(accuracy);
   }
 
-  /** The value for such a field; null without a score, and for another metric. */
+  /** The value for such a field; null without a score, and unless it is a share. */
   public static @Nullable Double accuracyOf(@Nullable Score score) {
-    return score == null || score.metric != ScoreMetric.ACCURACY ? null : score.value;
+    return score == null || !score.metric.isShare() ? null : score.value;
   }
 
   /** The score in a pair of fields of which at most one counts; the error comes first. */
@@ -36,9 +36,14 @@ public record Score(ScoreMetric metric, double value) {
     return score == null || score.metric != ScoreMetric.ERROR ? null : score.value;
   }
 
-  /** The value for a released field that cannot be null; 0 for another metric. */
+  /** The value for a released field that cannot be null; 0 unless it is a share. */
   public double accuracyOrZero() {
-    return metric == ScoreMetric.ACCURACY ? value : 0;
+    return metric.isShare() ? value : 0;
+  }
+
+  /** A score from a field for the accuracy, under the name that the metric of its run has. */
+  public Score as(ScoreMetric ofRun) {
+    return metric.isShare() && ofRun.isShare() ? ofRun.of(value) : this;
   }
 
   /**
@@ -47,7 +52,7 @@ public record Score(ScoreMetric metric, double value) {
    * @throws IllegalArgumentException if the other score has another metric
    */
   public boolean isBetterThan(Score other) {
-    if (metric != other.metric) {
+    if (as(other.metric).metric != other.metric) {
       throw new IllegalArgumentException(metric + " cannot be compared with " + other.metric);
     }
     return metric.bestFirst().compare(value, other.value) < 0;

@@ -11,7 +11,12 @@ public enum ScoreMetric {
   LOSS(Comparator.naturalOrder(), false),
 
   /** The mean absolute error of a predicted number, in the unit of the label. */
-  ERROR(Comparator.naturalOrder(), false);
+  ERROR(Comparator.naturalOrder(), false),
+  /**
+   * The micro F1 of tags. Released clients know no other share than the accuracy, so records store
+   * it in the fields for that; see {@link Score#as}.
+   */
+  F1(Comparator.reverseOrder(), true);
 
   @SuppressWarnings("ImmutableEnumChecker") // Both comparators have no state.
   private final Comparator<Double> bestFirst;

@@ -27,7 +27,7 @@ public record SearchFinal(RunSpec defaultRun, @Nullable List<String> additions) 
         new Hyperparameters(best.epochs(), best.batchSize(), best.learningRate(), best.seed(), all);
     return new RunSpec(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
         .derivedFrom(defaultRun)
-        .withPredict(defaultRun.predict())
+        .withPredict(defaultRun.labelKind())
         .withNewerDataset(defaultRun.newerDataset());
   }
 }

@@ -128,7 +128,8 @@ public record SearchRequest(
         spec.workers() == null ? 1 : spec.workers(),
         spec.choice(),
         spec.predict(),
-        spec.newerDataset());
+        spec.newerDataset(),
+        spec.predictsTags());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

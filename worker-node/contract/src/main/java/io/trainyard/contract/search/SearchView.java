@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param predict NUMBER if the label is a number, otherwise null
  * @param finalRunIds the runs that it has submitted after its trials; they are no trials
  * @param conclusion null until it has finished, and if there is no default run to compare with
+ * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
+ *     that in {@code predict}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -71,7 +73,8 @@ public record SearchView(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> withinNoise,
     @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
-    @Nullable SearchConclusion conclusion) {
+    @Nullable SearchConclusion conclusion,
+    @Nullable Boolean predictsTags) {
 
   public SearchView {
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
@@ -138,6 +141,7 @@ public record SearchView(
         withinNoise,
         predict,
         List.of(),
+        null,
         null);
   }
 
@@ -270,11 +274,15 @@ public record SearchView(
   }
 
   public @Nullable Score bestScore() {
-    return Score.of(bestAccuracy, bestError);
+    Score best = Score.of(bestAccuracy, bestError);
+    return best == null ? null : best.as(scoreMetric());
   }
 
   /** What the search optimises. */
   public ScoreMetric scoreMetric() {
+    if (predictsTags != null) {
+      return ScoreMetric.F1;
+    }
     return bestError == null && predict != LabelKind.NUMBER
         ? ScoreMetric.ACCURACY
         : ScoreMetric.ERROR;

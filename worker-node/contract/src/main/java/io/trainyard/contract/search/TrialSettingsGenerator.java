@@ -97,7 +97,7 @@ public final class TrialSettingsGenerator {
             additional)
         .toSpec(common.model())
         .derivedFrom(common)
-        .withPredict(common.predict())
+        .withPredict(common.labelKind())
         .withNewerDataset(common.newerDataset());
   }
 

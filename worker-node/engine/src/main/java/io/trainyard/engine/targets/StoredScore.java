@@ -13,7 +13,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.Map;
 
 /**
- * Stores a score as released checkpoints have it: as a number in the field "accuracy". An error is
+ * Stores a score as released checkpoints have it: as a number in the field "accuracy". Another is
  * an object in that field, so that no version takes it for an accuracy.
  */
 @Retention(RetentionPolicy.RUNTIME)
@@ -28,17 +28,18 @@ public @interface StoredScore {
     public Object convert(Score score) {
       return switch (score.metric()) {
         case ACCURACY -> score.value();
-        case ERROR -> Map.of(score.metric().word(), score.value());
+        case ERROR, F1 -> Map.of(score.metric().word(), score.value());
         case LOSS -> throw new IllegalArgumentException("checkpoints have no field for " + score);
       };
     }
   }
 
-  /** Refuses what is neither an accuracy nor an error. */
+  /** Refuses what is no score of a target. */
   final class Reader extends StdConverter<JsonNode, Score> {
     @Override
     public Score convert(JsonNode stored) {
-      ScoreMetric metric = stored.isObject() ? ScoreMetric.ERROR : ScoreMetric.ACCURACY;
+      ScoreMetric named = stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
+      ScoreMetric metric = stored.isObject() ? named : ScoreMetric.ACCURACY;
       JsonNode number = stored.isObject() ? stored.path(metric.word()) : stored;
       double value = number.isNumber() ? number.doubleValue() : Double.NaN;
       if (!(value >= 0 && value <= (metric.isShare() ? 1 : Double.MAX_VALUE))) {

@@ -84,7 +84,8 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
         (preparation != null && preparation.derivesInputs())
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));
-    return spec.withPredict(view.numberLabel() == null ? null : LabelKind.NUMBER)
+    LabelKind other = view.tagLabel() == null ? null : LabelKind.TAGS;
+    return spec.withPredict(view.numberLabel() == null ? other : LabelKind.NUMBER)
         .withNewerDataset(derived ? true : null);
   }
 }

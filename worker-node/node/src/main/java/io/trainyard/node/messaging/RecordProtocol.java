@@ -1,7 +1,6 @@
 package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Hyperparameters;
@@ -10,8 +9,9 @@ import io.trainyard.contract.telemetry.Task;
 /**
  * Determines the lowest protocol version whose nodes understand a record. Nodes of version 1 ignore
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
- * Workers before version 3 would misread labels that are stored as floats, and store models without
- * the derived inputs of their columns. They know neither trees nor folds that learn the test items.
+ * Workers before version 3 would misread labels that are stored as floats or tags, and store models
+ * without the derived inputs of their columns. They know neither trees nor folds that learn the
+ * test items.
  */
 final class RecordProtocol {
   private static final int WITH_SEARCHES = 2;
@@ -21,7 +21,7 @@ final class RecordProtocol {
 
   static int of(Object value) {
     if (value instanceof Task task
-        && (task.spec().predict() == LabelKind.NUMBER
+        && (task.spec().labelKind() != null
             || task.spec().newerDataset() != null
             || task.spec().hyperparameters().trees())) {
       return WITH_NEWER_DATASETS;

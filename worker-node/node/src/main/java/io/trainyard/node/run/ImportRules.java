@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
@@ -79,7 +80,7 @@ final class ImportRules {
     Hyperparameters settings = view.hyperparameters();
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
-        .withPredict(view.predict());
+        .withPredict(view.predictsTags() == null ? view.predict() : LabelKind.TAGS);
   }
 
   /** The checkpoint to continue from, if the bundle contained it. */

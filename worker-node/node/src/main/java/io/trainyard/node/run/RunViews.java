@@ -95,7 +95,8 @@ public final class RunViews {
         workers(progress, result),
         progress == null ? null : progress.workerLimit(),
         run.spec().choice(),
-        run.spec().predict());
+        run.spec().predict(),
+        run.spec().predictsTags());
   }
 
   private static @Nullable Integer workers(

@@ -95,7 +95,8 @@ public final class SearchViews {
         best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
         spec.run().predict(),
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
-        end == null ? null : end.event().conclusion());
+        end == null ? null : end.event().conclusion(),
+        spec.run().predictsTags());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RoundedEstimate;
+import io.trainyard.contract.score.TagRates;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -13,6 +14,13 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
 
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
+    TagRates tags = estimate.tags();
+    if (tags != null) {
+      return sentences.get(
+              "verdict.tags", Math.round(100 * tags.recall()), Math.round(100 * tags.precision()))
+          + " "
+          + withFigures("verdict.expect.", estimate);
+    }
     ForecastSpan span = estimate.span();
     return span == null
         ? withFigures("verdict.expect.", estimate)

@@ -1,0 +1,33 @@
+package io.trainyard.contract.model;
+
+import io.trainyard.contract.dataset.TagLabel;
+import java.util.List;
+
+/**
+ * The tags that a model gives an item. The prediction's classes have the probability of every tag.
+ *
+ * @param given those that reach their thresholds, in the order of the dataset; may be empty
+ * @param probability that exactly these are the item's tags, if tags were independent
+ */
+public record PredictedTags(List<String> given, double probability) {
+
+  /**
+   * With the name of a tag, the CSV column of its probability. These columns stand before {@code
+   * prediction} and {@code probability}, which clients expect at the end.
+   */
+  public static final String COLUMN_PREFIX = "probability_";
+
+  public PredictedTags {
+    given = List.copyOf(given);
+  }
+
+  /** Such as "red|big"; empty without tags. */
+  public String text() {
+    return String.join(TagLabel.JOINER, given);
+  }
+
+  /** The cells of the columns {@code prediction} and {@code probability}. */
+  public List<String> cells() {
+    return List.of(text(), new ClassProbability(0, text(), probability).shortText());
+  }
+}
