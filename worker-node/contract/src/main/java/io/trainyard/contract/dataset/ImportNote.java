@@ -26,6 +26,10 @@ public enum ImportNote {
   NUMBERS_AS_QUANTITY,
   LABEL_GUESSED,
   NUMBERS_FROM_TABLE,
+  FILES_LISTED_TWICE,
+  LOOKS_LIKE_TAGS,
+  RARE_TAGS,
+  TAGS_FROM_TABLE,
   CLASSES_MERGED,
   LINE_SKIPPED,
   LINES_SKIPPED,
@@ -179,6 +183,7 @@ public enum ImportNote {
   public boolean onlyInforms() {
     return switch (this) {
       case NUMBERS_FROM_TABLE,
+          TAGS_FROM_TABLE,
           VALUES_RARE,
           VALUES_COUNTLESS,
           READ_AS_LISTS,

@@ -326,6 +326,14 @@ public enum ReasonCode {
   ONE_CLASS,
   /** (most classes). */
   TOO_MANY_CLASSES,
+  /** The label cannot be classes (column, a cell). */
+  LABEL_HAS_TAGS,
+  /** (column, most tags). */
+  TOO_MANY_TAGS,
+  /** (column). */
+  TOO_FEW_TAGS,
+  /** (file). */
+  TAGS_NEED_TABLE,
   /** (fewest items). */
   TOO_FEW_ITEMS,
   /**

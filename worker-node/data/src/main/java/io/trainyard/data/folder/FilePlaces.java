@@ -1,18 +1,19 @@
 package io.trainyard.data.folder;
 
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.SplitAndClass;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Finds the split and the class of each file: by its folders, or else by a table or its name.
  *
- * @param note a sentence that says where the classes come from, if not from the folders
+ * @param notes say where the classes come from, if not from the folders
  */
-record FilePlaces(
-    FolderLayout layout, ClassSource source, Optional<String> note, LabelChoice choice) {
+record FilePlaces(FolderLayout layout, ClassSource source, List<String> notes, LabelChoice choice) {
   SplitAndClass find(ArchivePath file) {
     SplitAndClass place = layout.find(file);
     return place.className().isPresent()
@@ -31,5 +32,9 @@ record FilePlaces(
   /** Whether a file is used although it is no item: it may be the table with the classes. */
   boolean isUsed(ArchivePath file) {
     return file.isTable() && source instanceof LabelTable;
+  }
+
+  Optional<TagLabel> tagLabel() {
+    return source instanceof LabelTable table ? table.tagLabel() : Optional.empty();
   }
 }

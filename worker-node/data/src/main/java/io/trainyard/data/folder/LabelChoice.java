@@ -23,7 +23,7 @@ public record LabelChoice(int classLevel, @Nullable String column, @Nullable Lab
 
   /** Whether a table counts even for files in folders. */
   boolean asksForTable() {
-    return column != null || kind == LabelKind.NUMBER;
+    return column != null || kind == LabelKind.NUMBER || kind == LabelKind.TAGS;
   }
 
   public LabelChoice with(LabelKind other) {

@@ -5,8 +5,9 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.tags.TagSurvey;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class LabelColumns {
     if (files.contains(path.substring(path.lastIndexOf('/') + 1))) {
       matches.merge(column, 1, Integer::sum);
     }
-    Set<String> seen = values.computeIfAbsent(column, none -> new HashSet<>());
+    Set<String> seen = values.computeIfAbsent(column, none -> new LinkedHashSet<>());
     if (seen.size() <= ClassNumbering.MAX_CLASSES) {
       seen.add(cell.strip());
     }
@@ -82,11 +83,28 @@ final class LabelColumns {
     if (named != null) {
       return Optional.of(find(named, possible));
     }
+    if (choice.kind() == LabelKind.TAGS) {
+      return Optional.of(possible)
+          .filter(some -> !some.isEmpty())
+          .map(some -> TagSurvey.choose(some, this::survey).column());
+    }
     List<String> quantities = possible.stream().filter(numbers::contains).toList();
     return choice.kind() == LabelKind.NUMBER
         ? number(quantities)
         : classes(possible)
-            .or(() -> quantities.size() == 1 ? number(quantities) : Optional.empty());
+            .or(() -> quantities.size() == 1 ? number(quantities) : Optional.empty())
+            .or(
+                () ->
+                    possible.stream()
+                        .map(this::survey)
+                        .filter(TagSurvey::hasUsualName)
+                        .filter(TagSurvey::looksLikeTags)
+                        .map(TagSurvey::column)
+                        .findFirst());
+  }
+
+  TagSurvey survey(String column) {
+    return new TagSurvey(column, values.getOrDefault(column, Set.of()));
   }
 
   private String find(String named, List<String> possible) {

@@ -1,12 +1,19 @@
 package io.trainyard.data.folder;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.TableRows;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.tags.StagedTags;
+import io.trainyard.data.tags.TagCells;
+import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -15,24 +22,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Classes or numbers that a table beside the files lists, with the name of a file in each row. */
+/**
+ * Classes, numbers or tags that a table beside the files lists, with the name of a file in each
+ * row.
+ */
 final class LabelTable implements ClassSource {
-  private final Map<String, String> classes;
-  private final Optional<String> numberName;
-  private final boolean aboveFolders;
-
+  private final Map<String, String> labels = new HashMap<>();
   private final FileKind kind;
+  private final LabelChoice choice;
+  private final TagSurvey column;
+  private final Optional<CellParser> numbers;
+  private final Optional<TagLabel> tags;
+  private Optional<String> listedTwice = Optional.empty();
 
-  private LabelTable(
-      FileKind kind,
-      Map<String, String> classes,
-      Optional<String> numberName,
-      boolean aboveFolders) {
+  private LabelTable(FileKind kind, LabelChoice choice, TagSurvey column, TableRows rows) {
     this.kind = kind;
-    this.classes = classes;
-    this.numberName = numberName;
-    this.aboveFolders = aboveFolders;
+    this.choice = choice;
+    this.column = column;
+    this.numbers = rows.numberLabel(column.column(), choice.kind());
+    this.tags =
+        Optional.of(column).filter(any -> choice.kind() == LabelKind.TAGS).map(TagSurvey::label);
   }
 
   /**
@@ -58,13 +70,12 @@ final class LabelTable implements ClassSource {
       return Optional.empty();
     }
     try (TableRows rows = TableRows.open(table, folder)) {
-      Optional<CellParser> numbers = rows.numberLabel(label.get(), choice.kind());
-      return Optional.of(
-          new LabelTable(
-              kind,
-              labels(rows, kind, columns.file().orElseThrow(), label.get(), numbers),
-              numbers.map(parser -> Words.printable(label.get())),
-              choice.column() != null));
+      LabelTable read = new LabelTable(kind, choice, columns.survey(label.get()), rows);
+      read.addAll(rows, columns.file().orElseThrow());
+      if (read.mayHaveTags() && read.column.cells().size() > ClassNumbering.MAX_CLASSES) {
+        throw read.column.refusal();
+      }
+      return Optional.of(read);
     }
   }
 
@@ -79,22 +90,57 @@ final class LabelTable implements ClassSource {
     }
   }
 
-  private static Map<String, String> labels(
-      TableRows rows, FileKind kind, String file, String label, Optional<CellParser> numbers)
-      throws IOException {
-    Map<String, String> classes = new HashMap<>();
+  private void addAll(TableRows rows, String fileColumn) throws IOException {
+    // One string for each class, not for each row.
     Map<String, String> names = new HashMap<>();
     for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-      String cell = row.get().getOrDefault(label, "").strip();
-      String name = numbers.map(parser -> plain(parser.parse(cell))).orElse(cell);
-      if (!name.isEmpty()) {
-        // One string for each class, not for each row.
-        classes.put(
-            path(row.get().getOrDefault(file, ""), kind),
-            names.computeIfAbsent(name, same -> same));
+      String file = path(row.get().getOrDefault(fileColumn, ""), kind);
+      String cell = row.get().getOrDefault(column.column(), "").strip();
+      String earlier = labels.getOrDefault(file, "");
+      String name =
+          tags.map(label -> withTags(earlier, TagCells.parse(cell, label.separator())))
+              .or(() -> numbers.map(parser -> plain(parser.parse(cell))))
+              .orElse(cell);
+      if (tags.isPresent() ? StagedTags.areValid(name) : !name.isEmpty()) {
+        labels.put(file, names.computeIfAbsent(name, same -> same));
+        if (listedTwice.isEmpty() && !earlier.isEmpty() && !earlier.equals(name)) {
+          listedTwice = Optional.of(Words.printable(row.get().getOrDefault(fileColumn, "")));
+        }
       }
     }
-    return classes;
+  }
+
+  /** A file may have a row for each of its tags. */
+  private static String withTags(String earlier, List<String> more) {
+    return Stream.concat(TagCells.split(earlier).stream(), more.stream())
+        .distinct()
+        .collect(Collectors.joining(TagLabel.JOINER));
+  }
+
+  private boolean mayHaveTags() {
+    return choice.kind() == null && numbers.isEmpty() && column.looksLikeTags();
+  }
+
+  /** Says what the table gives, and offers tags where it seems to have them. */
+  List<String> notes(ArchivePath table) {
+    String name = Words.printable(column.column());
+    if (tags.isPresent() || numbers.isPresent()) {
+      return List.of(
+          (tags.isPresent() ? ImportNote.TAGS_FROM_TABLE : ImportNote.NUMBERS_FROM_TABLE)
+              .sentence(name, table));
+    }
+    Optional<String> offer =
+        mayHaveTags()
+            ? Optional.of(column.offer())
+            : listedTwice
+                .filter(file -> choice.kind() == null)
+                .map(ImportNote.FILES_LISTED_TWICE::sentence);
+    return Stream.concat(Stream.of(ImportNote.CLASSES_FROM_TABLE.sentence(table)), offer.stream())
+        .toList();
+  }
+
+  Optional<TagLabel> tagLabel() {
+    return tags;
   }
 
   /** Empty for a gap. */
@@ -104,12 +150,12 @@ final class LabelTable implements ClassSource {
 
   /** The column, if the labels are numbers. */
   Optional<String> numberName() {
-    return numberName;
+    return numbers.map(parser -> Words.printable(column.column()));
   }
 
   /** Whether it also labels files whose folders would be their classes. */
   boolean isAboveFolders() {
-    return aboveFolders || numberName.isPresent();
+    return choice.asksForTable() || numbers.isPresent();
   }
 
   /** The table may name a file with some of its folders, or without any. */
@@ -119,11 +165,11 @@ final class LabelTable implements ClassSource {
     List<String> folders = file.folders();
     for (int from = 0; from < folders.size(); from++) {
       String path = String.join("/", folders.subList(from, folders.size())) + "/" + stem;
-      if (classes.containsKey(path)) {
-        return Optional.of(classes.get(path));
+      if (labels.containsKey(path)) {
+        return Optional.of(labels.get(path));
       }
     }
-    return Optional.ofNullable(classes.get(stem));
+    return Optional.ofNullable(labels.get(stem));
   }
 
   /** The path of a file as a table names it, without the ending. */

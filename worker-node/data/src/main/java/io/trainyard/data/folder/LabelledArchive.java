@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
@@ -92,7 +93,7 @@ public final class LabelledArchive implements AutoCloseable {
         });
     List<String> notes = new ArrayList<>();
     zip.note().ifPresent(notes::add);
-    places.note().ifPresent(notes::add);
+    notes.addAll(places.notes());
     Stream.of(withoutClass, others)
         .filter(files -> files.count() > 0)
         .map(LeftOutFiles::words)
@@ -103,6 +104,11 @@ public final class LabelledArchive implements AutoCloseable {
   /** What the label is called if it is a number, which then stands in place of each class. */
   public Optional<String> numberName() {
     return places.numberName();
+  }
+
+  /** Set if the label is tags, which then stand joined in place of each class. */
+  public Optional<TagLabel> tagLabel() {
+    return places.tagLabel();
   }
 
   /** The number of files of the kind, with or without a label. */

@@ -1,6 +1,6 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.archive.ArchiveContent;
@@ -127,27 +127,24 @@ final class PlaceDetection {
 
   private FilePlaces places(Path folder) throws IOException {
     if (namesWithoutClass.isEmpty()) {
-      return new FilePlaces(layout, ClassSource.NONE, layout.note(), choice);
+      return new FilePlaces(layout, ClassSource.NONE, layout.note().stream().toList(), choice);
     }
     for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
       Optional<LabelTable> table = readTable(entry, folder);
       if (table.isPresent() && (table.get().numberName().isEmpty() || wantsNumbers())) {
         ArchivePath path = ArchivePath.parse(entry.getName());
-        String note =
-            table
-                .get()
-                .numberName()
-                .map(column -> ImportNote.NUMBERS_FROM_TABLE.sentence(column, path))
-                .orElseGet(() -> ImportNote.CLASSES_FROM_TABLE.sentence(path));
-        return new FilePlaces(layout, table.get(), Optional.of(note), choice);
+        return new FilePlaces(layout, table.get(), table.get().notes(path), choice);
       }
     }
+    if (choice.kind() == LabelKind.TAGS) {
+      throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, zip.file().name());
+    }
     if (layout.hasClasses()) {
-      return new FilePlaces(layout, ClassSource.NONE, layout.note(), choice);
+      return new FilePlaces(layout, ClassSource.NONE, layout.note().stream().toList(), choice);
     }
     if (fileNames.areClasses()) {
       String note = kind.classesFromNames().sentence();
-      return new FilePlaces(layout, fileNames, Optional.of(note), choice);
+      return new FilePlaces(layout, fileNames, List.of(note), choice);
     }
     throw DatasetErrors.invalidFile(
             "No classes were found for the "

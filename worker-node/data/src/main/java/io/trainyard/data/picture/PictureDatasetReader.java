@@ -87,8 +87,9 @@ public final class PictureDatasetReader {
       if (!allTest) {
         pictures.prepareFor(archive).ifPresent(notes::add);
         archive.numberName().ifPresent(pictures::labelWithNumbers);
+        archive.tagLabel().ifPresent(pictures::labelWithTags);
         // The few labels of a test archive must not be judged on their own.
-        label = label.with(pictures.hasNumbers() ? LabelKind.NUMBER : LabelKind.CLASSES);
+        label = label.with(pictures.labelKind());
       }
       String archiveName = allTest ? file.name() + "/" : "";
       PictureBatches<Optional<Fitted>> batches =
@@ -146,7 +147,8 @@ public final class PictureDatasetReader {
       throw DatasetErrors.withFaults(refusal, faults.count(), faults.count(), faults.first());
     }
     List<String> warnings =
-        new ArrayList<>(DatasetCheck.check(staging, faults, pictures.hasNumbers()));
+        new ArrayList<>(
+            DatasetCheck.check(staging, faults, pictures.labelKind() != LabelKind.CLASSES));
     warnings.addAll(notes);
     return pictures.toDataset(faults, warnings);
   }

@@ -2,11 +2,13 @@ package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitAssignment;
@@ -26,6 +28,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.StagedNumberLabels;
+import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,6 +51,7 @@ final class PictureStaging {
   /** What the number is called that each picture has instead of a class. */
   private @Nullable String numberName;
 
+  private @Nullable StagedTags tags;
   private long scaled;
   private boolean coloured;
   private boolean lightOnDark = true;
@@ -80,8 +84,15 @@ final class PictureStaging {
     numberName = name;
   }
 
-  boolean hasNumbers() {
-    return numberName != null;
+  /** From here on, they are read as joined tags. */
+  void labelWithTags(TagLabel label) {
+    tags = new StagedTags(label, options.mergeClasses());
+  }
+
+  LabelKind labelKind() {
+    return tags != null
+        ? LabelKind.TAGS
+        : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;
   }
 
   PicturePreparation preparation() {
@@ -123,7 +134,7 @@ final class PictureStaging {
     lightOnDark &= item.lightOnDark();
     byte[] pixels = item.pixels();
     if (numberName == null) {
-      staging.add(split, className, pixels, origin);
+      staging.add(split, tags == null ? className : tags.add(split, className), pixels, origin);
     } else {
       ByteBuffer numbered = ByteBuffer.allocate(pixels.length + Double.BYTES).put(pixels);
       staging.add(
@@ -155,22 +166,24 @@ final class PictureStaging {
       warnings.addAll(StagedNumberLabels.warnings(numberName, splits.number()));
     }
     IndexedItems training = withoutUnusedChannels(splits.training());
-    return new ParsedDataset(
-        DatasetManifest.IMAGE_CLASSIFICATION,
-        training,
-        splits.validation().map(this::withoutUnusedChannels),
-        splits.test().map(this::withoutUnusedChannels),
-        choice.previewBalance(arrangement.splits()),
-        List.of(),
-        List.of(),
-        List.of(),
-        faults.count(),
-        faults.first(),
-        warnings,
-        preparation(training, splits.number()),
-        List.of(),
-        arrangement,
-        staging::close);
+    ParsedDataset dataset =
+        new ParsedDataset(
+            DatasetManifest.IMAGE_CLASSIFICATION,
+            training,
+            splits.validation().map(this::withoutUnusedChannels),
+            splits.test().map(this::withoutUnusedChannels),
+            choice.previewBalance(arrangement.splits()),
+            List.of(),
+            List.of(),
+            List.of(),
+            faults.count(),
+            faults.first(),
+            warnings,
+            preparation(training, splits.number()),
+            List.of(),
+            arrangement,
+            staging::close);
+    return tags == null ? dataset : tags.applyTo(dataset);
   }
 
   private record Splits(
@@ -207,7 +220,8 @@ final class PictureStaging {
         PicturePreparationFinder.of(
             null, items.itemShape().dimensions(), staging.classes().sortedNames());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
-    return new PicturePreparation(drawings ? Fit.DRAWING : FIT, white, number);
+    return new PicturePreparation(
+        drawings ? Fit.DRAWING : FIT, white, number, tags == null ? null : tags.label());
   }
 
   private IndexedItems withoutUnusedChannels(IndexedItems items) {

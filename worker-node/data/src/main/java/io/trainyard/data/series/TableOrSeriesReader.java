@@ -3,6 +3,7 @@ package io.trainyard.data.series;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -19,6 +20,7 @@ import io.trainyard.data.table.TableDatasetReader;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.file.ParquetParts;
 import io.trainyard.data.table.file.TableText;
+import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,9 @@ public final class TableOrSeriesReader implements DataReader {
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    try (TableText text = TableText.open(upload.file(), upload.folder())) {
+    try (TableText text =
+        TableText.open(
+            upload.file().withLabelLists(TagSurvey.possibleColumns(options)), upload.folder())) {
       text.checkLabel(options.label());
       if (TsFile.startsLike(text.head())) {
         refuseHorizon(options);
@@ -60,6 +64,9 @@ public final class TableOrSeriesReader implements DataReader {
 
   private static ParsedDataset read(Upload upload, ProfiledTable table) throws IOException {
     UploadOptions options = upload.options();
+    if (options.predict() == LabelKind.TAGS && options.series().horizon() == null) {
+      return readRows(upload, table);
+    }
     TableHead head = TableHead.of(table, options);
     boolean rowsWanted = options.series().as() == SeriesOptions.ReadAs.TABLE;
     if (options.series().horizon() != null

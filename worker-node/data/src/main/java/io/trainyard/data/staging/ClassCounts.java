@@ -20,12 +20,23 @@ public final class ClassCounts {
   private final List<String> names;
   private final long[] training;
   private final long[] test;
+  private final long testItems;
 
   /** Takes the numbers of training and test items of each class, in the order of the names. */
   public ClassCounts(List<String> names, long[] training, long[] test) {
+    this(names, training, test, Arrays.stream(test).sum());
+  }
+
+  /** For tags, whose items need not add up to all test items. */
+  public ClassCounts(List<String> names, long[] training, long[] test, long testItems) {
+    this.testItems = testItems;
     this.names = List.copyOf(names);
     this.training = training.clone();
     this.test = test.clone();
+  }
+
+  long testItems() {
+    return testItems;
   }
 
   public List<String> names() {

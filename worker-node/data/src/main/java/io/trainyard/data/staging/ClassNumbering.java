@@ -1,6 +1,7 @@
 package io.trainyard.data.staging;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import java.math.BigDecimal;
 import java.text.Normalizer;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 public final class ClassNumbering {
   public static final int MAX_CLASSES = 1000;
   private static final int MAX_NAME_LENGTH = 80;
+  private static final int MAX_NAMED = 5;
 
   private static final Comparator<String> BY_SIZE =
       Comparator.<String, BigDecimal>comparing(BigDecimal::new)
@@ -92,6 +94,20 @@ public final class ClassNumbering {
     return joined(spellings);
   }
 
+  /** Names those that are similar, or were merged. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    List<String> similar = similarNames();
+    if (!similar.isEmpty()) {
+      warnings.add(ImportNote.SIMILAR_CLASSES.sentence(Words.some(similar, MAX_NAMED)));
+    }
+    List<String> merged = mergedNames();
+    if (!merged.isEmpty()) {
+      warnings.add(ImportNote.CLASSES_MERGED.sentence(Words.some(merged, MAX_NAMED)));
+    }
+    return warnings;
+  }
+
   private static String key(String name) {
     String word = name.replaceFirst("\\.$", "");
     return word.length() > 1 ? word.toLowerCase(Locale.ROOT) : word;
@@ -105,7 +121,7 @@ public final class ClassNumbering {
   }
 
   /** For each number by appearance, the class's final number. */
-  int[] sortedPositions() {
+  public int[] sortedPositions() {
     List<String> ordered = sortedNames();
     Map<String, Integer> positions = new LinkedHashMap<>();
     IntStream.range(0, ordered.size())

@@ -1,8 +1,6 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.ArrayList;
@@ -14,15 +12,13 @@ public final class DatasetCheck {
   /** Without a test set, one item in six is held out, so there must be at least six. */
   public static final int MIN_ITEMS_WITHOUT_TEST = 6;
 
-  private static final int MAX_NAMED = 5;
-
   private DatasetCheck() {}
 
   /**
    * Throws INVALID_DATASET if more than half of the items are invalid or training would be
    * pointless. Otherwise returns warnings, one sentence each.
    *
-   * @param numbers whether the label is a number, so that there are no classes to check
+   * @param numbers whether the label is a number or tags, so that there are no classes to check
    */
   public static List<String> check(ItemStaging staging, DatasetFaults faults, boolean numbers) {
     checkFaults(staging, faults);
@@ -34,14 +30,7 @@ public final class DatasetCheck {
     balance.checkTrainable();
     checkSize(staging, faults);
     List<String> warnings = new ArrayList<>(balance.warnings());
-    List<String> similar = staging.classes().similarNames();
-    if (!similar.isEmpty()) {
-      warnings.add(ImportNote.SIMILAR_CLASSES.sentence(Words.some(similar, MAX_NAMED)));
-    }
-    List<String> merged = staging.classes().mergedNames();
-    if (!merged.isEmpty()) {
-      warnings.add(ImportNote.CLASSES_MERGED.sentence(Words.some(merged, MAX_NAMED)));
-    }
+    warnings.addAll(staging.classes().warnings());
     return warnings;
   }
 

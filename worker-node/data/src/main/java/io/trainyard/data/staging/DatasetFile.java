@@ -1,6 +1,20 @@
 package io.trainyard.data.staging;
 
 import java.nio.file.Path;
+import java.util.Set;
 
-/** An uploaded file and the uploader's name for it, made safe for display. */
-public record DatasetFile(Path path, String name) {}
+/**
+ * An uploaded file and the uploader's name for it, made safe for display.
+ *
+ * @param labelLists names in lower case of columns that may be the label; other lists in Parquet
+ *     are not read
+ */
+public record DatasetFile(Path path, String name, Set<String> labelLists) {
+  public DatasetFile(Path path, String name) {
+    this(path, name, Set.of());
+  }
+
+  public DatasetFile withLabelLists(Set<String> columns) {
+    return new DatasetFile(path, name, columns);
+  }
+}

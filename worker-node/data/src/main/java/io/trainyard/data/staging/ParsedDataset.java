@@ -1,6 +1,5 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
@@ -101,7 +100,7 @@ public record ParsedDataset(
 
   /** The items of a given test set, or those of a share that the user asked for. */
   public long testItems() {
-    return balance.counts().stream().mapToLong(ClassCount::test).sum();
+    return balance.testItems();
   }
 
   @Override

@@ -39,7 +39,8 @@ public final class InventedExamples {
         table.classColumn(),
         table.delimiter(),
         table.texts().stream().map(InventedExamples::of).toList(),
-        table.numberLabel());
+        table.numberLabel(),
+        table.tagLabel());
   }
 
   /** The number that the invented example of a column stands for. */

@@ -3,10 +3,15 @@ package io.trainyard.data.table;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.TableColumn;
+import io.trainyard.data.tags.StagedTags;
+import io.trainyard.data.tags.TagCells;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +21,14 @@ final class LabelCells {
   private final CellParser parser;
   private final List<String> names;
   private final boolean number;
+  private final @Nullable StagedTags tags;
 
   /**
    * @param syntax how the numbers are written in the file; null for classes
+   * @param tags null unless the column has tags
    */
-  LabelCells(TableColumn column, @Nullable NumericColumnFormat syntax) {
+  LabelCells(TableColumn column, @Nullable NumericColumnFormat syntax, @Nullable StagedTags tags) {
+    this.tags = tags;
     this.number = syntax != null;
     this.parser =
         syntax == null
@@ -40,9 +48,13 @@ final class LabelCells {
 
   /**
    * Returns the name of a row's class as most rows write it, a name that is new, or null if the
-   * label is missing.
+   * label is missing. Tags are joined, and never missing.
    */
   @Nullable String name(CharSequence cell) {
+    if (tags != null) {
+      return String.join(
+          TagLabel.JOINER, TagCells.parse(cell.toString(), tags.label().separator()));
+    }
     double value = parser.parse(cell);
     if (Double.isNaN(value) || Math.abs(value) > NumberLabel.MAX_VALUE) {
       return null;
@@ -55,7 +67,20 @@ final class LabelCells {
 
   /** The number, or one that stands for the class; NaN if the label is missing. */
   double value(CharSequence cell) {
-    return name(cell) == null ? Double.NaN : parser.parse(cell);
+    String name = name(cell);
+    if (name == null) {
+      return Double.NaN;
+    }
+    return tags == null ? parser.parse(cell) : name.hashCode();
+  }
+
+  boolean isValid(String name) {
+    return tags == null ? number || ClassNumbering.isValidName(name) : StagedTags.areValid(name);
+  }
+
+  /** The class in which the next row of a split is staged. */
+  String stage(DestinationSplit split, String name) {
+    return tags == null ? name : tags.add(split, name);
   }
 
   /** Ends a staged row with its label, if that is a number. */

@@ -68,6 +68,13 @@ public record ProfiledTable(
     return table;
   }
 
+  /** For tags: beside an empty cell, a text at the end of the file is a row and no footnote. */
+  ProfiledTable withUnlabelledRows() throws IOException {
+    return layout.width() == 2 && skippedBelowHeader() > 0
+        ? profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES)
+        : this;
+  }
+
   /**
    * Commas also split the sentences of a letter.
    *

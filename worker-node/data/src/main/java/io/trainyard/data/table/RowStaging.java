@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
@@ -84,14 +83,14 @@ final class RowStaging {
         String name = labels.name(row.cell(classColumn));
         if (name == null) {
           withoutClass++;
-        } else if (labels.isNumber() || ClassNumbering.isValidName(name)) {
+        } else if (labels.isValid(name)) {
           List<String> cells =
               IntStream.of(textColumns).mapToObj(column -> cell(row, column)).toList();
           inputs.read(row, item.clear());
           kept.write(input -> row.cell(inputs.position(input)), item);
           texts.write(cells, item);
           labels.write(row.cell(classColumn), item);
-          staging.add(split, name, item.array(), origins.apply(row));
+          staging.add(split, labels.stage(split, name), item.array(), origins.apply(row));
           addSample(
               row,
               inputs,

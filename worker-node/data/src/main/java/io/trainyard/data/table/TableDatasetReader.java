@@ -3,6 +3,7 @@ package io.trainyard.data.table;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -29,6 +30,8 @@ import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.leak.TableArrangement;
 import io.trainyard.data.table.leak.TableScan;
+import io.trainyard.data.tags.StagedTags;
+import io.trainyard.data.tags.TagSurvey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads any table file as a dataset: one item for each row that has a class. The file is read
@@ -51,8 +55,11 @@ public final class TableDatasetReader {
   private final Path folder;
   private final ItemStaging staging;
   private final DatasetFaults faults = new DatasetFaults();
+  private final @Nullable StagedTags tags;
 
-  private TableDatasetReader(UploadOptions options, Path folder, ItemStaging staging) {
+  private TableDatasetReader(
+      UploadOptions options, Path folder, ItemStaging staging, @Nullable StagedTags tags) {
+    this.tags = tags;
     this.options = options;
     this.folder = folder;
     this.staging = staging;
@@ -79,7 +86,18 @@ public final class TableDatasetReader {
     ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     staging.classes().mergeSimilar(options.mergesClasses());
     try {
-      return new TableDatasetReader(options, folder, staging).read(table, test);
+      if (options.predict() != LabelKind.TAGS) {
+        return new TableDatasetReader(options, folder, staging, null).read(table, test);
+      }
+      StagedTags tags =
+          new StagedTags(TagColumn.find(table, options).label(), options.mergesClasses());
+      UploadOptions named = TagColumn.asLabel(tags.label(), options);
+      return tags.applyTo(
+          new TableDatasetReader(named, folder, staging, tags)
+              .read(table.withUnlabelledRows(), test));
+    } catch (TrainyardException e) {
+      staging.close();
+      throw TagColumn.offeredIn(e, table, options);
     } catch (IOException | RuntimeException e) {
       staging.close();
       throw e;
@@ -107,11 +125,16 @@ public final class TableDatasetReader {
         ImportCellReader.of(inputs),
         textPositions,
         classes.index(),
-        new LabelCells(classes, classes.syntax()),
+        new LabelCells(classes, classes.syntax(), tags),
         DestinationSplit.TRAINING,
         arranging.recorder(table.layout(), test.isPresent() ? file : ""));
     if (test.isPresent()) {
-      try (ProfiledTable other = ProfiledTable.open(test.get(), folder, null, options.header())) {
+      try (ProfiledTable other =
+          ProfiledTable.open(
+              test.get().withLabelLists(TagSurvey.possibleColumns(options)),
+              folder,
+              null,
+              options.header())) {
         List<TableColumn> needed = new ArrayList<>(inputs);
         needed.addAll(textColumns);
         needed.add(classes);
@@ -121,7 +144,7 @@ public final class TableDatasetReader {
         int last = found.length - 1;
         NumericColumnFormat syntax = classes.syntax();
         rows.addAll(
-            other,
+            tags == null ? other : other.withUnlabelledRows(),
             cells,
             Arrays.copyOfRange(found, inputs.size(), last),
             found[last],
@@ -129,7 +152,8 @@ public final class TableDatasetReader {
                 classes,
                 syntax == null
                     ? null
-                    : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax)),
+                    : ColumnDetection.syntaxIn(other.profiles(), found[last], syntax),
+                tags),
             DestinationSplit.TEST,
             arranging.recorder(other.layout(), test.get().name()));
       }
@@ -147,7 +171,7 @@ public final class TableDatasetReader {
             withLabelOf(table),
             () -> table.rows((line, cells) -> {}));
     TableColumn label = classColumn(columns);
-    LabelCells labels = new LabelCells(label, label.syntax());
+    LabelCells labels = new LabelCells(label, label.syntax(), tags);
     // Staging reports the ragged rows.
     return new TableScan(
         table.text().name(),
@@ -214,7 +238,7 @@ public final class TableDatasetReader {
     List<String> all = new ArrayList<>(warnings);
     all.addAll(texts.warnings());
     TableColumn label = classColumn(columns);
-    all.addAll(DatasetCheck.check(staging, faults, label.isNumberLabel()));
+    all.addAll(DatasetCheck.check(staging, faults, label.isNumberLabel() || tags != null));
     List<TableColumn> inputs = inputs(columns);
     int rowBytes =
         new StagedCells(inputs).bytes() + texts.bytes() + LabelCells.bytes(label.isNumberLabel());
@@ -240,7 +264,8 @@ public final class TableDatasetReader {
             label.name(),
             table.delimiter(),
             texts.columns(),
-            number);
+            number,
+            tags == null ? null : tags.label());
     all.addAll(TableWarnings.ofCategories(preparation.inputs(), inputs));
     CategoryRenumbering trained = new CategoryRenumbering(preparation, inputs);
     return new ParsedDataset(

@@ -1,7 +1,10 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
@@ -37,7 +40,13 @@ final class UploadParser {
    */
   ParsedDataset read(DatasetUpload upload, Path folder) {
     try {
-      return readOrGuess(upload, folder);
+      ParsedDataset dataset = readOrGuess(upload, folder);
+      if (upload.options().predict() == LabelKind.TAGS
+          && TagLabel.of(dataset.preparation()) == null) {
+        dataset.close();
+        throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, upload.name());
+      }
+      return dataset;
     } catch (IOException e) {
       // Most reads fail because the disk is full, and that message is clearer.
       disk.check();

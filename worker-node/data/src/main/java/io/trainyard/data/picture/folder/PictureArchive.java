@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.folder;
 
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.folder.FileKind;
@@ -99,6 +100,11 @@ public final class PictureArchive implements AutoCloseable {
   /** What the label is called if it is a number, which then stands in place of each class. */
   public Optional<String> numberName() {
     return archive.numberName();
+  }
+
+  /** As {@link LabelledArchive#tagLabel}. */
+  public Optional<TagLabel> tagLabel() {
+    return archive.tagLabel();
   }
 
   /** The number of files that have the name of a picture. */

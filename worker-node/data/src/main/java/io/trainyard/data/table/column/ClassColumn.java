@@ -325,7 +325,7 @@ final class ClassColumn {
         column.use() == ColumnUse.NUMBER
             ? kind == LabelKind.CLASSES && column.profile().hasManyTexts()
             : kind != LabelKind.NUMBER && isQuantity(column);
-    if (refused) {
+    if (refused && kind != LabelKind.TAGS) {
       throw DatasetErrors.invalidOption(
               "label",
               column.use() == ColumnUse.DATE

@@ -5,6 +5,8 @@ import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.cell.GapWords;
 import io.trainyard.data.table.cell.NumberCells;
 import io.trainyard.data.table.cell.YesNoCells;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +182,11 @@ public final class ColumnProfile {
   /** The different texts; not all of them if {@link #hasManyTexts()}. */
   WordCounts texts() {
     return texts;
+  }
+
+  /** The first different texts. */
+  public List<String> someTexts() {
+    return IntStream.range(0, texts.size()).mapToObj(texts::word).toList();
   }
 
   boolean hasManyTexts() {

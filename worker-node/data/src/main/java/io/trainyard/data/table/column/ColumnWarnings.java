@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.ValueText;
+import io.trainyard.data.tags.TagSurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,10 @@ public final class ColumnWarnings {
   /** Names the other reading of a label that was detected, if there is a likely one. */
   public static List<String> ofLabel(
       List<TableColumn> columns, TableColumn label, boolean guessed) {
+    TagSurvey tags = new TagSurvey(label.name(), label.profile().someTexts());
+    if (!label.isNumberLabel() && tags.looksLikeTags()) {
+      return List.of(tags.offer());
+    }
     if (!label.isNumberLabel() && NumberLabelDetection.mayBeQuantity(label)) {
       return List.of(ImportNote.NUMBERS_AS_CLASSES.sentence(label.name()));
     }

@@ -90,7 +90,7 @@ record ConvertedFile(
       start = in.readNBytes(HEAD_BYTES);
     }
     if (PARQUET.matcher(new String(start, StandardCharsets.ISO_8859_1)).lookingAt()) {
-      return ofParquet(file.name(), List.of(new Part(file.name(), Map.of(), file::path)), folder);
+      return ofParquet(file, List.of(new Part(file.name(), Map.of(), file::path)), folder);
     }
     String raw =
         new String(start, StandardCharsets.ISO_8859_1)
@@ -154,8 +154,9 @@ record ConvertedFile(
     return List.of();
   }
 
-  static ConvertedFile ofParquet(String name, List<Part> parts, Path folder) throws IOException {
-    ParquetTable table = ParquetTable.of(name, parts, folder, LIMITS);
+  static ConvertedFile ofParquet(DatasetFile file, List<Part> parts, Path folder)
+      throws IOException {
+    ParquetTable table = ParquetTable.of(file, parts, folder, LIMITS);
     ConvertedFile text = convert(Origin.PARQUET, folder, table::writeTo);
     return new ConvertedFile(text.path, text.origin, true, text.warnings, table.unreadColumns());
   }
@@ -168,7 +169,7 @@ record ConvertedFile(
 
   private static ConvertedFile unpackGzip(DatasetFile file, Path folder) throws IOException {
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file.path()), 1 << 16)) {
-      return unpack(file.name(), in, folder);
+      return unpack(file, in, folder);
     } catch (ZipException | java.io.EOFException e) {
       throw DatasetErrors.damagedFile(file.name(), e);
     }
@@ -177,7 +178,8 @@ record ConvertedFile(
   /**
    * Copies a compressed text to a file of its own, and converts it if it has a format of its own.
    */
-  static ConvertedFile unpack(String name, InputStream in, Path folder) throws IOException {
+  static ConvertedFile unpack(DatasetFile file, InputStream in, Path folder) throws IOException {
+    String name = file.name();
     Path text = Files.createTempFile(folder, "table-", ".txt");
     try (OutputStream out = Files.newOutputStream(text)) {
       byte[] buffer = new byte[1 << 16];
@@ -193,7 +195,8 @@ record ConvertedFile(
     }
     boolean kept = false;
     try {
-      ConvertedFile table = ofText(new DatasetFile(text, name), folder, /* temporary= */ true);
+      ConvertedFile table =
+          ofText(new DatasetFile(text, name, file.labelLists()), folder, /* temporary= */ true);
       kept = table.path().equals(text);
       return table;
     } finally {

@@ -87,7 +87,7 @@ public final class ParquetParts {
     Path copy = Files.createTempFile(folder, "part-", ".staged");
     try {
       List<Part> parts = parts().stream().map(entry -> part(entry, copy)).toList();
-      return ConvertedFile.ofParquet(name, parts, folder);
+      return ConvertedFile.ofParquet(zip.file(), parts, folder);
     } finally {
       Files.deleteIfExists(copy);
     }

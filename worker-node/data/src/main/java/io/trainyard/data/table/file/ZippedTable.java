@@ -54,7 +54,7 @@ final class ZippedTable {
       ZipEntry table = findTable(file.name(), zip);
       ConvertedFile.checkSize(file.name(), table.getSize());
       try (InputStream in = zip.getInputStream(table)) {
-        return ConvertedFile.unpack(file.name(), in, folder);
+        return ConvertedFile.unpack(file, in, folder);
       }
     } catch (ZipException e) {
       throw DatasetErrors.damagedFile(file.name(), e);

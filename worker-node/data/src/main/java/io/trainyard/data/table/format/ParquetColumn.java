@@ -15,18 +15,23 @@ import org.apache.parquet.schema.Type.Repetition;
  * A column of a Parquet file.
  *
  * @param path the names of the fields around it, and its own; they end at a list or a map
- * @param definitionLevel how many of these fields may be missing
+ * @param definitionLevel how many of these fields may be missing or empty
  * @param repeated whether it belongs to a list or a map, and so has any number of values in a row
+ * @param repetitionLevel in how many lists it lies
  */
 record ParquetColumn(
-    List<String> path, int definitionLevel, boolean repeated, SchemaElement element) {
+    List<String> path,
+    int definitionLevel,
+    boolean repeated,
+    int repetitionLevel,
+    SchemaElement element) {
   private static final int MAX_DEPTH = 100;
 
   /** The columns in the order in which a row group has them. */
   static List<ParquetColumn> of(List<SchemaElement> schema) {
     Iterator<SchemaElement> elements = schema.iterator();
     List<ParquetColumn> columns = new ArrayList<>();
-    new ParquetColumn(List.of(), 0, false, elements.next()).addFields(elements, 0, columns);
+    new ParquetColumn(List.of(), 0, false, 0, elements.next()).addFields(elements, 0, columns);
     return columns;
   }
 
@@ -54,7 +59,13 @@ record ParquetColumn(
             || field.getConverted_type() == ConvertedType.LIST
             || field.getConverted_type() == ConvertedType.MAP;
     int optional = field.getRepetition_type() == FieldRepetitionType.OPTIONAL ? 1 : 0;
-    return new ParquetColumn(inner, definitionLevel + optional, repeated || several, field);
+    int list = field.getRepetition_type() == FieldRepetitionType.REPEATED ? 1 : 0;
+    return new ParquetColumn(
+        inner,
+        definitionLevel + optional + list,
+        repeated || several,
+        repetitionLevel + list,
+        field);
   }
 
   /**
@@ -72,7 +83,7 @@ record ParquetColumn(
     return new ColumnDescriptor(
         path.toArray(String[]::new),
         new PrimitiveType(Repetition.OPTIONAL, type, element.getType_length(), element.getName()),
-        0,
+        repetitionLevel,
         definitionLevel);
   }
 }

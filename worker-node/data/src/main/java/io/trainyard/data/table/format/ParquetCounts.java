@@ -18,21 +18,32 @@ final class ParquetCounts {
 
   private ParquetCounts() {}
 
-  static DataPageV1 checked(DataPageV1 page, int definitionLevel) throws IOException {
+  static DataPageV1 checked(DataPageV1 page, ParquetColumn column) throws IOException {
     ByteBufferInputStream in = page.getBytes().toInputStream();
-    int width = BytesUtils.getWidthFromMaxInt(definitionLevel);
-    if (width > 0 && page.getDlEncoding() == Encoding.RLE) {
-      checkRuns(in.sliceStream(BytesUtils.readIntLittleEndian(in)), width);
-    } else {
-      in.skipFully(((long) page.getValueCount() * width + Byte.SIZE - 1) / Byte.SIZE);
-    }
+    checkLevels(in, page, page.getRlEncoding(), column.repetitionLevel());
+    checkLevels(in, page, page.getDlEncoding(), column.definitionLevel());
     checkValues(in, page.getValueEncoding());
     return page;
   }
 
-  static DataPageV2 checked(DataPageV2 page, int definitionLevel) throws IOException {
+  private static void checkLevels(
+      ByteBufferInputStream in, DataPageV1 page, Encoding encoding, int highest)
+      throws IOException {
+    int width = BytesUtils.getWidthFromMaxInt(highest);
+    if (width > 0 && encoding == Encoding.RLE) {
+      checkRuns(in.sliceStream(BytesUtils.readIntLittleEndian(in)), width);
+    } else {
+      in.skipFully(((long) page.getValueCount() * width + Byte.SIZE - 1) / Byte.SIZE);
+    }
+  }
+
+  static DataPageV2 checked(DataPageV2 page, ParquetColumn column) throws IOException {
     checkRuns(
-        page.getDefinitionLevels().toInputStream(), BytesUtils.getWidthFromMaxInt(definitionLevel));
+        page.getRepetitionLevels().toInputStream(),
+        BytesUtils.getWidthFromMaxInt(column.repetitionLevel()));
+    checkRuns(
+        page.getDefinitionLevels().toInputStream(),
+        BytesUtils.getWidthFromMaxInt(column.definitionLevel()));
     checkValues(page.getData().toInputStream(), page.getDataEncoding());
     return page;
   }

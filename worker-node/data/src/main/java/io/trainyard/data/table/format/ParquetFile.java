@@ -1,5 +1,6 @@
 package io.trainyard.data.table.format;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
@@ -64,11 +66,15 @@ final class ParquetFile {
     return groups;
   }
 
-  /** Whether a column has neither lists nor binary data. */
-  boolean isReadable(int index) throws IOException {
+  /**
+   * Whether a column has neither lists nor binary data.
+   *
+   * @param list whether a plain list is wanted
+   */
+  boolean isReadable(int index, boolean list) throws IOException {
     ParquetColumn column = columns.get(index);
     if (column.repeated() || !ParquetValues.mayBeBinary(column.element())) {
-      return !column.repeated();
+      return !column.repeated() || (list && column.repetitionLevel() == 1);
     }
     for (RowGroup group : groups) {
       ColumnReader values = open(index, group);
@@ -84,10 +90,38 @@ final class ParquetFile {
 
   void copy(int index, RowGroup group, TransposedCells cells) throws IOException {
     ColumnReader values = open(index, group);
+    if (columns.get(index).repeated()) {
+      copyLists(index, group, values, cells);
+      return;
+    }
     for (long row = 0; row < group.getNum_rows(); row++) {
       cells.add(
           isPresent(values) ? ParquetValues.text(name, columns.get(index), values, limits) : "");
       values.consume();
+    }
+  }
+
+  /** Writes each list as JSON, so that its values may have commas. */
+  private void copyLists(int index, RowGroup group, ColumnReader values, TransposedCells cells)
+      throws IOException {
+    long left = group.getColumns().get(index).getMeta_data().getNum_values();
+    for (long row = 0; row < group.getNum_rows(); row++) {
+      if (left <= 0) {
+        throw new IllegalArgumentException("a column is shorter than its row group");
+      }
+      List<String> list = new ArrayList<>();
+      int length = 0;
+      do {
+        String value =
+            isPresent(values) ? ParquetValues.text(name, columns.get(index), values, limits) : "";
+        length += value.length() + 1;
+        limits.checkCell(name, length);
+        if (!value.isEmpty()) {
+          list.add(value);
+        }
+        values.consume();
+      } while (--left > 0 && values.getCurrentRepetitionLevel() > 0);
+      cells.add(Json.text(list));
     }
   }
 
@@ -119,12 +153,12 @@ final class ParquetFile {
   private ColumnReader open(int index, RowGroup group) throws IOException {
     ParquetColumn column = columns.get(index);
     ColumnMetaData chunk = group.getColumns().get(index).getMeta_data();
-    if (chunk.getNum_values() != group.getNum_rows()) {
+    if (!column.repeated() && chunk.getNum_values() != group.getNum_rows()) {
       throw new IllegalArgumentException("a column has another length than its row group");
     }
     return new ColumnReaderImpl(
         column.descriptor(),
-        new ParquetPages(name, file, chunk, column.definitionLevel(), buffers),
+        new ParquetPages(name, file, chunk, column, buffers),
         new PrimitiveConverter() {},
         null);
   }

@@ -39,7 +39,7 @@ final class ParquetPages implements PageReader {
 
   private final String name;
   private final ColumnMetaData chunk;
-  private final int definitionLevel;
+  private final ParquetColumn column;
   private final PageBuffers buffers;
   private final InputStream in;
 
@@ -48,14 +48,18 @@ final class ParquetPages implements PageReader {
 
   /** Takes over the position of the file. */
   ParquetPages(
-      String name, FileChannel file, ColumnMetaData chunk, int definitionLevel, PageBuffers buffers)
+      String name,
+      FileChannel file,
+      ColumnMetaData chunk,
+      ParquetColumn column,
+      PageBuffers buffers)
       throws IOException {
     long dictionary = chunk.getDictionary_page_offset();
     long data = chunk.getData_page_offset();
     file.position(dictionary > 0 && dictionary < data ? dictionary : data);
     this.name = name;
     this.chunk = chunk;
-    this.definitionLevel = definitionLevel;
+    this.column = column;
     this.buffers = buffers;
     this.in = new BufferedInputStream(Channels.newInputStream(file));
   }
@@ -91,8 +95,8 @@ final class ParquetPages implements PageReader {
     try {
       PageHeader header = nextHeader();
       return header.isSetData_page_header_v2()
-          ? ParquetCounts.checked(secondVersion(header), definitionLevel)
-          : ParquetCounts.checked(firstVersion(header), definitionLevel);
+          ? ParquetCounts.checked(secondVersion(header), column)
+          : ParquetCounts.checked(firstVersion(header), column);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

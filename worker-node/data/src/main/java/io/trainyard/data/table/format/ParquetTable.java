@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.parquet.format.RowGroup;
@@ -45,6 +47,7 @@ public final class ParquetTable {
   private record Key(String title, int twin) {}
 
   private final String name;
+  private final Set<String> labelLists;
   private final Path folder;
   private final ConversionLimits limits;
   private final Map<Key, Integer> partsWithColumn = new LinkedHashMap<>();
@@ -55,8 +58,9 @@ public final class ParquetTable {
   private long headerLength;
   private double rows;
 
-  private ParquetTable(String name, Path folder, ConversionLimits limits) {
-    this.name = name;
+  private ParquetTable(DatasetFile file, Path folder, ConversionLimits limits) {
+    this.name = file.name();
+    this.labelLists = file.labelLists();
     this.folder = folder;
     this.limits = limits;
   }
@@ -66,9 +70,10 @@ public final class ParquetTable {
    *
    * @param folder for temporary files
    */
-  public static ParquetTable of(String name, List<Part> parts, Path folder, ConversionLimits limits)
-      throws IOException {
-    ParquetTable table = new ParquetTable(name, folder, limits);
+  public static ParquetTable of(
+      DatasetFile file, List<Part> parts, Path folder, ConversionLimits limits) throws IOException {
+    String name = file.name();
+    ParquetTable table = new ParquetTable(file, folder, limits);
     table.forEach(parts, table::addColumns);
     if (table.filled.isEmpty()) {
       throw DatasetErrors.invalidFile(name + " has no rows.").withReason(ReasonCode.NO_ROWS, name);
@@ -89,8 +94,13 @@ public final class ParquetTable {
     Map<Key, Integer> own = positions(file);
     checkRelated(part, own.keySet());
     for (Map.Entry<Key, Integer> column : own.entrySet()) {
-      if (!file.isReadable(column.getValue())) {
-        unread.add(column.getKey().title());
+      String title = column.getKey().title();
+      // The keys and values of a map, and the fields in a list, share their title.
+      boolean list =
+          labelLists.contains(title.toLowerCase(Locale.ROOT))
+              && !own.containsKey(new Key(title, 1));
+      if (!file.isReadable(column.getValue(), list)) {
+        unread.add(title);
       }
     }
     Set<Key> keys = new LinkedHashSet<>(own.keySet());

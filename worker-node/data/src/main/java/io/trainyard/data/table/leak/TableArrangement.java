@@ -188,7 +188,7 @@ public final class TableArrangement {
               ? "The rows have too few different times for training, validation and test data."
               : "The rows have too few groups for training, validation and test data. Choose another column, or none (--group none).");
     }
-    if (!pool.numberLabel()) {
+    if (pool.classes().size() > 1) {
       DatasetCheck.checkSplit(pool.balance(splits)).ifPresent(warnings::add);
     }
   }

@@ -1,0 +1,153 @@
+package io.trainyard.data.tags;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.staging.ParsedDataset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The tags of staged items. A reader stages all items in one class, and lets this replace the
+ * labels of the result. Takes four bytes of memory for an item and two for each of its tags. One
+ * thread adds.
+ */
+public final class StagedTags {
+  /** With fewer items, the test data seldom has even one. */
+  private static final int FEWEST_ITEMS = 5;
+
+  private static final int MAX_NAMED = 10;
+
+  private final TagLabel label;
+  private final ClassNumbering numbering = new ClassNumbering();
+  private final List<Part> parts =
+      Stream.generate(Part::new).limit(DestinationSplit.values().length).toList();
+
+  /** The items of a split. */
+  private static final class Part {
+    /** The numbers of the tags of all items, in the order of appearance. */
+    private final StringBuilder tags = new StringBuilder();
+
+    private int[] starts = new int[1];
+    private int items;
+
+    private void endItem() {
+      if (++items == starts.length) {
+        starts = Arrays.copyOf(starts, 2 * items);
+      }
+      starts[items] = tags.length();
+    }
+
+    private IntStream tagsOf(int item) {
+      // Spellings that were merged repeat a number.
+      return tags.substring(starts[item], starts[item + 1]).chars().distinct();
+    }
+  }
+
+  /**
+   * @param merge whether similar names are one tag
+   */
+  public StagedTags(TagLabel label, boolean merge) {
+    this.label = label;
+    numbering.mergeSimilar(merge);
+  }
+
+  /** For the preparation. */
+  public TagLabel label() {
+    return label;
+  }
+
+  /**
+   * Notes the tags of the next item of a split, and returns the class to stage it in.
+   *
+   * @param joined valid names of classes with {@link TagLabel#JOINER} between them
+   */
+  public String add(DestinationSplit split, String joined) {
+    Part part = parts.get(split.ordinal());
+    try {
+      TagCells.split(joined).forEach(tag -> part.tags.append((char) numbering.numberOf(tag)));
+    } catch (TrainyardException tooManyClasses) {
+      throw DatasetErrors.invalidOption(
+          "label", ReasonCode.TOO_MANY_TAGS, column(), ClassNumbering.MAX_CLASSES);
+    }
+    part.endItem();
+    return "tags";
+  }
+
+  /** Whether all these tags can be added. */
+  public static boolean areValid(String joined) {
+    return TagCells.split(joined).stream().allMatch(ClassNumbering::isValidName);
+  }
+
+  private String column() {
+    return Words.printable(label.column());
+  }
+
+  /** Gives the staged items their tags. Throws INVALID_DATASET if there is nothing to learn. */
+  public ParsedDataset applyTo(ParsedDataset staged) {
+    List<String> names = numbering.sortedNames();
+    int[] positions = numbering.sortedPositions();
+    long[] training = new long[names.size()];
+    long[] test = new long[names.size()];
+    for (DestinationSplit split : DestinationSplit.values()) {
+      Part part = parts.get(split.ordinal());
+      for (int item = 0; item < part.items; item++) {
+        long[] counts = isTested(staged, split, item) ? test : training;
+        part.tagsOf(item).forEach(tag -> counts[positions[tag]]++);
+      }
+    }
+    if (Arrays.stream(training).filter(count -> count > 0).count() < 2) {
+      throw DatasetErrors.invalidOption("label", ReasonCode.TOO_FEW_TAGS, column());
+    }
+    List<String> warnings = new ArrayList<>(staged.warnings());
+    warnings.addAll(numbering.warnings());
+    List<String> rare =
+        IntStream.range(0, names.size())
+            .filter(tag -> training[tag] < FEWEST_ITEMS)
+            .mapToObj(names::get)
+            .toList();
+    if (!rare.isEmpty()) {
+      warnings.add(ImportNote.RARE_TAGS.sentence(FEWEST_ITEMS, Words.some(rare, MAX_NAMED)));
+    }
+    return new ParsedDataset(
+        staged.kind(),
+        tagged(staged.training(), DestinationSplit.TRAINING, positions),
+        staged.validation().map(items -> tagged(items, DestinationSplit.VALIDATION, positions)),
+        staged.test().map(items -> tagged(items, DestinationSplit.TEST, positions)),
+        new ClassCounts(names, training, test, staged.testItems()),
+        staged.features(),
+        staged.columns(),
+        staged.rows(),
+        staged.faultCount(),
+        staged.firstFaults(),
+        warnings,
+        staged.preparation(),
+        staged.tableColumns(),
+        staged.arrangement(),
+        staged.stagedFiles());
+  }
+
+  /** Held-out items count as test items only where the preview counts them so. */
+  private static boolean isTested(ParsedDataset staged, DestinationSplit split, int item) {
+    return split == DestinationSplit.TRAINING
+        ? staged.testItems() > 0 && staged.arrangement().splits().splitOf(item) == Split.TEST
+        : split == DestinationSplit.TEST;
+  }
+
+  private IndexedItems tagged(IndexedItems items, DestinationSplit split, int[] positions) {
+    Part part = parts.get(split.ordinal());
+    return new TaggedItems(
+        items, positions.length, item -> part.tagsOf(item).map(tag -> positions[tag]));
+  }
+}

@@ -1,0 +1,99 @@
+package io.trainyard.data.tags;
+
+import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.table.cell.GapWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Splits a cell such as red|big, "red, big" or ['red', 'big'] into its tags. */
+public final class TagCells {
+  private static final Pattern LIST =
+      Pattern.compile("(?s)\\[[^|]*]|[\\[({]\\s*['\"].*[])}]|\\{[^|]*}|\\(\\)");
+
+  /** NumPy prints lists without commas. */
+  private static final Pattern WHOLE_NUMBERS = Pattern.compile("[\\d\\s]*");
+
+  private static final Pattern OUTER_SPACE =
+      Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
+
+  private TagCells() {}
+
+  /**
+   * Returns the different tags in their order; none for an empty cell or one such as NA.
+   *
+   * @param separator counts outside of lists; {@link TagLabel#JOINER} always does
+   */
+  public static List<String> parse(String cell, String separator) {
+    String text = strip(cell);
+    if (GapWords.isCertain(text) || text.equals("set()")) {
+      return List.of();
+    }
+    String joined =
+        isList(text)
+            ? String.join(TagLabel.JOINER, items(text.substring(1, text.length() - 1)))
+            : text.replace(separator, TagLabel.JOINER);
+    return split(joined).stream()
+        .map(TagCells::strip)
+        .filter(tag -> !tag.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** The reverse of joining tags with {@link TagLabel#JOINER}. */
+  public static List<String> split(String joined) {
+    return joined.isEmpty() ? List.of() : List.of(joined.split("\\|", -1));
+  }
+
+  static boolean isList(String cell) {
+    return LIST.matcher(cell).matches();
+  }
+
+  private static List<String> items(String list) {
+    if (WHOLE_NUMBERS.matcher(list).matches()) {
+      return List.of(list.split("\\s+", -1));
+    }
+    List<String> items = new ArrayList<>();
+    int at = 0;
+    while (at < list.length()) {
+      char first = list.charAt(at);
+      if (first == '\'' || first == '"') {
+        at = addQuoted(list, at, items);
+      } else if (first == ',' || Character.isWhitespace(first)) {
+        at++;
+      } else {
+        int comma = list.indexOf(',', at);
+        String bare = list.substring(at, comma < 0 ? list.length() : comma);
+        at += bare.length();
+        if (!GapWords.isCertain(bare.strip()) && !bare.strip().equals("None")) {
+          items.add(bare);
+        }
+      }
+    }
+    return items;
+  }
+
+  /** Returns the position behind the closing quote. */
+  private static int addQuoted(String list, int start, List<String> items) {
+    StringBuilder item = new StringBuilder();
+    int at = start + 1;
+    while (at < list.length() && list.charAt(at) != list.charAt(start)) {
+      String rest = list.substring(at, Math.min(list.length(), at + 6));
+      if (rest.startsWith("\\u") && rest.matches("..\\p{XDigit}{4}")) {
+        // Python's json module writes all letters beyond ASCII like this.
+        item.append((char) Integer.parseInt(rest.substring(2), 16));
+        at += rest.length();
+      } else {
+        at += rest.length() > 1 && rest.charAt(0) == '\\' ? 1 : 0;
+        item.append(list.charAt(at++));
+      }
+    }
+    items.add(item.toString());
+    return at + 1;
+  }
+
+  /** Also of spaces that do not break, which spreadsheets have. */
+  private static String strip(String text) {
+    return OUTER_SPACE.matcher(text).replaceAll("");
+  }
+}
