@@ -2,9 +2,9 @@
 
 Usage: embeddings.py REQUEST.json ANSWER.json
 
-The request has `encoder`, `files` (the paths of the weights and the tokenizer), and either `texts`
-or `pictures` (paths) with the `rows` and `columns` to which they are scaled. The answer has
-`embeddings`, and `seconds`, the processor time that they took on one thread.
+The request has `encoder`, `files` (the paths of the weights and the tokenizer), and either `texts`,
+`clips` (lists of samples), or `pictures` (paths) with the `rows` and `columns` to which they are
+scaled. The answer has `embeddings`, and `seconds`, the processor time that they took on one thread.
 """
 
 import json
@@ -24,6 +24,7 @@ from safetensors.torch import load_file
 
 PICTURES_IN_BATCH = 4
 TEXTS_IN_BATCH = 32
+SAMPLE_RATE = 16_000
 IMAGENET_MEANS = torch.tensor([0.485, 0.456, 0.406]).view(3, 1, 1)
 IMAGENET_DEVIATIONS = torch.tensor([0.229, 0.224, 0.225]).view(3, 1, 1)
 
@@ -44,6 +45,7 @@ CONFIGS = {
     },
     "minilm": MINILM | {"num_hidden_layers": 6},
     "multilingual-minilm": MINILM | {"vocab_size": 250037},
+    "whisper-tiny": {"model_type": "whisper"},
 }
 MAX_TOKENS = {"minilm": 256, "multilingual-minilm": 128}
 
@@ -106,11 +108,38 @@ def of_texts(model: Any, request: Request) -> Computation:
     return compute
 
 
+def clip_states(encoder: Any, positions: torch.Tensor, clip: Any) -> list[torch.Tensor]:
+    """The tokens after each layer, for the clip's own length and not for 30 s."""
+    extract: Any = transformers.WhisperFeatureExtractor()
+    bands = extract(clip, sampling_rate=SAMPLE_RATE, padding="longest", return_tensors="pt")
+    frames = bands.input_features.shape[-1]
+    # The publisher's code insists on as many frames as its table has positions.
+    encoder.embed_positions = torch.nn.Embedding.from_pretrained(positions[: (frames + 1) // 2])
+    encoder.config.max_source_positions = frames / 2
+    states = encoder(bands.input_features, output_hidden_states=True).hidden_states
+    return [state[0] for state in states[1:]]
+
+
+def of_clips(model: Any, request: Request) -> Computation:
+    encoder = model.encoder
+    positions = encoder.embed_positions.weight.detach()
+    norms = [layer.self_attn_layer_norm for layer in encoder.layers[1:]] + [torch.nn.Identity()]
+
+    def embedding(item: list[float]) -> torch.Tensor:
+        clip = np.array(item[: max(SAMPLE_RATE // 10, len(np.trim_zeros(item, "b")))])
+        states = clip_states(encoder, positions, clip / np.abs(clip).max())
+        means = torch.stack([norm(s).mean(0) for norm, s in zip(norms, states, strict=True)])
+        return torch.nn.functional.normalize(means).flatten()
+
+    return lambda: torch.stack([embedding(item) for item in request["clips"]])
+
+
 def main(request_file: str, answer_file: str) -> None:
     torch.set_num_threads(1)
     request = json.loads(Path(request_file).read_text(encoding="utf-8"))
     model = load_model(request["encoder"], Path(request["files"][0]))
-    compute = of_texts(model, request) if "texts" in request else of_pictures(model, request)
+    kinds = {"texts": of_texts, "pictures": of_pictures, "clips": of_clips}
+    compute = next(of(model, request) for kind, of in kinds.items() if kind in request)
     with torch.inference_mode():
         compute()  # The first pass allocates memory and chooses kernels.
         start = time.process_time()

@@ -60,7 +60,7 @@ class Model:
     def predict(
         self, items: predictions.Items | None = None, *, strict: bool = False
     ) -> pd.DataFrame:
-        """Answers a frame, a table file, pictures or texts, as `trainyard predict -o` does.
+        """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
         A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next

@@ -37,7 +37,7 @@ def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.Dat
     if len(texts) == 1 and all(isinstance(item, str) for item in given):
         return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
     paths = [Path(item).expanduser() for item in given]
-    if paths and "series" in inputs:
+    if paths and ("series" in inputs or other.get("type") == "sound"):
         return pd.concat([asker.whole(path) for path in paths], ignore_index=True)
     if len(paths) == 1 and _has_parts(paths[0]):
         return asker.whole(paths[0])

@@ -15,6 +15,8 @@ final class HeadDefaults {
   private static final double LEARNING_RATE = 0.01;
   private static final int BATCH_SIZE = 32;
   private static final int FEWEST_ITERATIONS = 200;
+  private static final double RATE_FOR_SOUNDS = 0.003;
+  private static final int ITERATIONS_FOR_SOUNDS = 600;
   private static final int FEWEST_EPOCHS = 10;
   private static final int MOST_EPOCHS = 100;
   private static final int FEWEST_UNITS = 32;
@@ -28,14 +30,23 @@ final class HeadDefaults {
   private HeadDefaults() {}
 
   static Hyperparameters of(DatasetView dataset) {
+    return of(dataset, LEARNING_RATE, FEWEST_ITERATIONS);
+  }
+
+  /** The embeddings of all clips share most of their length, so smaller steps do better. */
+  static Hyperparameters ofSounds(ModelType model, DatasetView dataset) {
+    return of(dataset, RATE_FOR_SOUNDS, ITERATIONS_FOR_SOUNDS);
+  }
+
+  private static Hyperparameters of(DatasetView dataset, double rate, int iterations) {
     long items = Math.max(1, dataset.trainingItems());
     int batchSize = (int) Math.min(BATCH_SIZE, Long.highestOneBit(items));
-    double enough = Math.ceil(FEWEST_ITERATIONS / Math.ceil((double) items / batchSize));
+    double enough = Math.ceil(iterations / Math.ceil((double) items / batchSize));
     int units = Math.min(MOST_UNITS, Integer.highestOneBit(2 * dataset.classes()));
     return new Hyperparameters(
         (int) Math.max(FEWEST_EPOCHS, Math.min(MOST_EPOCHS, enough)),
         batchSize,
-        LEARNING_RATE,
+        rate,
         ModelType.MLP.defaults.seed(),
         Map.of(
             HyperparameterCatalog.UNITS.key(), List.of(Math.max(FEWEST_UNITS, units)),

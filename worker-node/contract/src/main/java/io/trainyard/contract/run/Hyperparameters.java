@@ -86,7 +86,10 @@ public record Hyperparameters(
   /** The default hyperparameters of an MLP with this encoder, which they name. */
   public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
     Hyperparameters usual =
-        encoder.forecasts() ? defaultsOf(ModelType.MLP, dataset) : HeadDefaults.of(dataset);
+        switch (encoder.input()) {
+          case PICTURES, TEXTS -> HeadDefaults.of(dataset);
+          case SERIES, SOUNDS -> defaultsOf(ModelType.MLP, dataset);
+        };
     Map<String, Object> named =
         HyperparameterValidation.merged(
             usual.additional, Map.of(HyperparameterCatalog.ENCODER.key(), encoder.key()));

@@ -24,8 +24,7 @@ record KindDefaults(
       case PICTURE ->
           new KindDefaults(DefaultsForDatasetSize::ofItems, SuggestedHyperparameters::ofPictures);
       case FORECAST -> new KindDefaults(ForecastDefaults::of, KindDefaults::none);
-      case SOUND ->
-          new KindDefaults((model, dataset) -> HeadDefaults.of(dataset), KindDefaults::none);
+      case SOUND -> new KindDefaults(HeadDefaults::ofSounds, KindDefaults::none);
       case SERIES -> new KindDefaults(RecordingDefaults::of, KindDefaults::none);
     };
   }

@@ -9,6 +9,8 @@ import io.trainyard.contract.encoder.EncoderView;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Version 0.2.0 refuses an encoder or an input that it does not know, but no unknown field. */
 class EncoderFieldTest {
@@ -17,19 +19,20 @@ class EncoderFieldTest {
   }
 
   @Test
-  void onlyAnEncoderOfSeriesHasAFieldOfItsOwn() throws Exception {
+  void onlyEncodersOfSeriesAndSoundsHaveFieldsOfTheirOwn() throws Exception {
     assertThat(Json.text(with("minilm"))).endsWith("3,\"encoder\":\"minilm\",\"trees\":true}");
     assertThat(Json.text(with("chronos-2")))
         .endsWith("3,\"forecaster\":\"chronos-2\",\"trees\":true}");
+    assertThat(Json.text(with("whisper-tiny"))).contains("3,\"soundEncoder\":\"whisper-tiny\"");
   }
 
-  @Test
-  void itIsReadAsTheEncoderAlsoInARequest() throws Exception {
-    byte[] json = Json.bytes(with("chronos-2"));
+  @ParameterizedTest
+  @ValueSource(strings = {"chronos-2", "whisper-tiny"})
+  void itIsReadAsTheEncoderAlsoInARequest(String encoder) throws Exception {
+    byte[] json = Json.bytes(with(encoder));
 
-    assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with("chronos-2"));
-    assertThat(Json.read(json, TaskRequest.class).additional())
-        .containsEntry("encoder", "chronos-2");
+    assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with(encoder));
+    assertThat(Json.read(json, TaskRequest.class).additional()).containsEntry("encoder", encoder);
   }
 
   @Test
@@ -40,7 +43,7 @@ class EncoderFieldTest {
                 .map(one -> EncoderView.of(one, EncoderView.State.MISSING, 0, null))
                 .toList());
 
-    assertThat(Json.text(list.encoders())).contains("TEXTS").doesNotContain("SERIES");
+    assertThat(Json.text(list.encoders())).contains("TEXTS").doesNotContain("SERIES", "SOUNDS");
     assertThat(Json.read(Json.bytes(list), EncoderList.class).all())
         .hasSameSizeAs(Encoder.values());
     assertThat(Json.read(Json.bytes(Map.of("encoders", list.encoders())), EncoderList.class).all())

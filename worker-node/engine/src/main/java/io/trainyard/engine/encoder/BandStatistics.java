@@ -17,7 +17,8 @@ record BandStatistics(OnnxGraph graph) {
         overTime(
             apply("Abs", apply("Sub", frames(bands, 1, Integer.MAX_VALUE), frames(bands, 0, -1))));
     List<String> parts =
-        List.of(scaled(mean, 0, 0.4), scaled(deviation, 0.2, 0.12), scaled(change, 0.07, 0.03));
+        List.of(
+            scaled(mean, 0.2, 0.4), scaled(deviation, 0.25, 0.15), scaled(change, 0.085, 0.035));
     return apply("Flatten", graph.add("Concat", parts, OnnxAttribute.of("axis", 1)));
   }
 

@@ -22,6 +22,9 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
   private static final int SECONDS_PER_JOB = 120;
   private static final int MOST_ITEMS_PER_JOB = 128;
 
+  /** Below -60 dB, a clip stays quieter than others. */
+  private static final float QUIETEST_PEAK = 1e-3f;
+
   /** The memory of encoding a clip. */
   private static final long BYTES_OF_SAMPLE = 250;
 
@@ -86,7 +89,15 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
   }
 
   private String spectrogram(OnnxGraph graph, String clips) {
-    return new LogMel(graph).of(heard(graph, clips));
+    return new LogMel(graph).of(equallyLoud(graph, heard(graph, clips)));
+  }
+
+  /** Another microphone or distance changes the level, but not the class. */
+  private static String equallyLoud(OnnxGraph graph, String clips) {
+    String peaks =
+        graph.add("ReduceMax", List.of(graph.add("Abs", List.of(clips)), graph.integers(1)));
+    String least = graph.floats(List.of(), QUIETEST_PEAK);
+    return graph.add("Div", List.of(clips, graph.add("Max", List.of(peaks, least))));
   }
 
   /** Cuts the clips to an item, and then to {@link SoundPreparation#length}. */

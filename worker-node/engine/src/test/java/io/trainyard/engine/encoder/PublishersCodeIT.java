@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.data.item.ItemContent;
@@ -78,6 +79,22 @@ class PublishersCodeIT {
         new TextEmbedding(Optional.of(encoder), SampleItems.table(1)),
         texts.stream().map(SampleItems::row).toList(),
         Map.of("texts", texts));
+  }
+
+  @Test
+  void clipsGetThePublishersEmbeddings() throws Exception {
+    int samples = 5 * SoundPreparation.RATE;
+    List<Integer> lengths = List.of(samples, samples - 1, 33_333, 16_000, 4_801, 320);
+    List<float[]> clips =
+        IntStream.range(0, lengths.size())
+            .mapToObj(seed -> SampleItems.clip(lengths.get(seed), samples, seed))
+            .toList();
+
+    compare(
+        Encoder.WHISPER_TINY,
+        new SoundEmbedding(Optional.of(Encoder.WHISPER_TINY), samples),
+        clips.stream().map(ItemContent::of).toList(),
+        Map.of("clips", clips));
   }
 
   @Test

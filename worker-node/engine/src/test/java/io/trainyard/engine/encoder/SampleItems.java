@@ -2,10 +2,12 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.TrainedModel;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -55,5 +57,16 @@ public final class SampleItems {
   /** A row of {@link #table}, whose numbers are 0. */
   public static ItemContent row(String... texts) {
     return new ItemContent(new float[texts.length], List.of(texts));
+  }
+
+  /** A quiet rising tone in noise, followed by zeros. */
+  public static float[] clip(int sounding, int samples, int seed) {
+    Random random = new Random(seed);
+    float[] clip = new float[samples];
+    for (int i = 0; i < sounding; i++) {
+      double tone = Math.sin(0.05 * (1 + seed) * i * (1 + i / 40_000.0));
+      clip[i] = (float) (0.2 * tone + 0.01 * random.nextGaussian());
+    }
+    return PlainWav.samples(PlainWav.of(clip));
   }
 }

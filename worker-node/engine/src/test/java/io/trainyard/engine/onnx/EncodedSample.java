@@ -5,9 +5,11 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -68,6 +70,18 @@ record EncodedSample(
         preparation,
         ItemContent.of(TrainedModel.numbers(item)),
         List.of("photo.png"));
+  }
+
+  /** Writes a clip that is shorter than the model's items. */
+  static EncodedSample clip(String encoder, Path folder) throws IOException {
+    SoundPreparation preparation = new SoundPreparation(2 * SoundPreparation.RATE, null);
+    float[] item = SampleItems.clip(20_000, preparation.samples(), 1);
+    Files.write(folder.resolve("clip.wav"), PlainWav.of(Arrays.copyOf(item, 20_000)));
+    return new EncodedSample(
+        model(encoder, ItemShape.of(item.length), preparation),
+        preparation,
+        ItemContent.of(item),
+        List.of("clip.wav"));
   }
 
   /**

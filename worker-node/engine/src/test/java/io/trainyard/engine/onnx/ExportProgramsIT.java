@@ -38,7 +38,9 @@ class ExportProgramsIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHRONOS_2")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CHRONOS_2", "WHISPER_TINY"})
   void withAnEncoder(Encoder encoder) throws Exception {
     boolean pictures = encoder.input() == Encoder.Input.PICTURES;
     EncodedSample sample =
@@ -51,6 +53,16 @@ class ExportProgramsIT {
     // A pixel that lies between two values may be rounded to the other one.
     assertAnswers(
         sample.model(), sample.probabilities(weights), pictures ? 2e-3 : 1e-4, sample.arguments());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"whisper-tiny", Encoder.NONE})
+  void forAClip(String encoder) throws Exception {
+    EncodedSample sample = EncodedSample.clip(encoder, folder);
+    WeightsSource weights = new PublishedWeights();
+    sample.exportTo(folder, weights);
+
+    assertAnswers(sample.model(), sample.probabilities(weights), 1e-4, sample.arguments());
   }
 
   @ParameterizedTest
