@@ -25,6 +25,7 @@ from safetensors.torch import load_file
 PICTURES_IN_BATCH = 4
 TEXTS_IN_BATCH = 32
 SAMPLE_RATE = 16_000
+LOG_MEL: Any = transformers.WhisperFeatureExtractor()
 IMAGENET_MEANS = torch.tensor([0.485, 0.456, 0.406]).view(3, 1, 1)
 IMAGENET_DEVIATIONS = torch.tensor([0.229, 0.224, 0.225]).view(3, 1, 1)
 
@@ -108,26 +109,26 @@ def of_texts(model: Any, request: Request) -> Computation:
     return compute
 
 
-def clip_states(encoder: Any, positions: torch.Tensor, clip: Any) -> list[torch.Tensor]:
-    """The tokens after each layer, for the clip's own length and not for 30 s."""
-    extract: Any = transformers.WhisperFeatureExtractor()
-    bands = extract(clip, sampling_rate=SAMPLE_RATE, padding="longest", return_tensors="pt")
-    frames = bands.input_features.shape[-1]
-    # The publisher's code insists on as many frames as its table has positions.
-    encoder.embed_positions = torch.nn.Embedding.from_pretrained(positions[: (frames + 1) // 2])
-    encoder.config.max_source_positions = frames / 2
-    states = encoder(bands.input_features, output_hidden_states=True).hidden_states
-    return [state[0] for state in states[1:]]
+def clip_states(encoder: Any, clip: Any) -> list[torch.Tensor]:
+    """The tokens after each layer. The encoder's own `forward` insists on 30 s."""
+    bands = LOG_MEL(clip, sampling_rate=SAMPLE_RATE, padding="longest", return_tensors="pt")
+    gelu = torch.nn.functional.gelu
+    state = gelu(encoder.conv2(gelu(encoder.conv1(bands.input_features)))).permute(0, 2, 1)
+    state = state + encoder.embed_positions.weight[: state.shape[1]]
+    states = []
+    for layer in encoder.layers:
+        state = layer(state, None)
+        states.append(state[0])
+    return [*states[:-1], encoder.layer_norm(states[-1])]
 
 
 def of_clips(model: Any, request: Request) -> Computation:
     encoder = model.encoder
-    positions = encoder.embed_positions.weight.detach()
     norms = [layer.self_attn_layer_norm for layer in encoder.layers[1:]] + [torch.nn.Identity()]
 
     def embedding(item: list[float]) -> torch.Tensor:
         clip = np.array(item[: max(SAMPLE_RATE // 10, len(np.trim_zeros(item, "b")))])
-        states = clip_states(encoder, positions, clip / np.abs(clip).max())
+        states = clip_states(encoder, clip / np.abs(clip).max())
         means = torch.stack([norm(s).mean(0) for norm, s in zip(norms, states, strict=True)])
         return torch.nn.functional.normalize(means).flatten()
 

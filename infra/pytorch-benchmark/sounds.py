@@ -39,11 +39,10 @@ def decoded(file: Path) -> Any:
 
 def peer(folder: Path) -> float:
     encoder = transformers.AutoModel.from_pretrained("openai/whisper-tiny").encoder.eval()
-    positions = encoder.embed_positions.weight.detach()
 
     def table(files: list[Path]) -> tuple[Any, list[str]]:
         with torch.inference_mode():
-            states = (clip_states(encoder, positions, decoded(file)) for file in files)
+            states = (clip_states(encoder, decoded(file)) for file in files)
             rows = [torch.cat([layer.mean(0) for layer in layers]) for layers in states]
         return torch.stack(rows).numpy(), [file.parent.name for file in files]
 
@@ -60,7 +59,9 @@ def own(folder: Path, options: list[str]) -> dict[str, float]:
     with tempfile.TemporaryDirectory() as scratch:
         output = Path(scratch, "answers.csv")
         trainyard("predict", result["runId"], folder / "new", "-o", output)
-        windows = pandas.read_csv(output, encoding="utf-8-sig", dtype={"label": str, "prediction": str})
+        windows = pandas.read_csv(
+            output, encoding="utf-8-sig", dtype={"label": str, "prediction": str}
+        )
     answers = windows.sort_values("probability", na_position="first").groupby("file").last()
     right = (answers.prediction == answers.label).sum()
     return {"trainyard": right / len(clips(folder / "new")), "seconds": seconds}
