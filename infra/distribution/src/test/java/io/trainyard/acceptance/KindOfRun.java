@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.encoder.Encoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,11 @@ import java.util.Map;
 record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String, String> seen) {
   static final String SEARCH = "tiny-search";
 
-  /** The only kind that needs weights. */
   static final String WITH_ENCODER = "pretrained encoder";
+
+  /** The kinds that need weights, by name. */
+  static final Map<String, Encoder> WEIGHTS =
+      Map.of(WITH_ENCODER, Encoder.RESNET18, "sounds", Encoder.WHISPER_TINY);
 
   /** {@link ReleasedClientIT} tests each entry. */
   static final List<KindOfRun> ALL =
@@ -53,6 +57,7 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               "recordings", TinyDataset.RECORDINGS, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               "forecast", TinyDataset.SALES, train("mlp --epochs 2"), succeeded("MLP", 2)),
+          new KindOfRun("sounds", TinyDataset.CLIPS, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               "failed",
               TABLE,

@@ -51,8 +51,8 @@ class ReleasedClientIT {
     }
     cluster = TestCluster.shared();
     for (KindOfRun kind : KindOfRun.ALL) {
-      if (kind.name().equals(KindOfRun.WITH_ENCODER)
-          && !RealWeights.fetch(cluster, Encoder.RESNET18)) {
+      Encoder needed = KindOfRun.WEIGHTS.get(kind.name());
+      if (needed != null && !RealWeights.fetch(cluster, needed)) {
         continue;
       }
       String dataset = kind.dataset().storeIn(cluster, folder);

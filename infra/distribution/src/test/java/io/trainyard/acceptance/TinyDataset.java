@@ -48,6 +48,8 @@ record TinyDataset(String name, Content content, List<String> options) {
   static final TinyDataset SALES =
       new TinyDataset("tiny-sales", TinyDataset::writeSales, List.of());
 
+  static final TinyDataset CLIPS = new TinyDataset("tiny-clips", SoundIT::writeClips, List.of());
+
   interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;

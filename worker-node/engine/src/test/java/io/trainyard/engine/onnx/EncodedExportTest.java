@@ -50,6 +50,13 @@ class EncodedExportTest {
   }
 
   @Test
+  void theProgramClassifiesAClip() throws Exception {
+    assertExportAnswers(EncodedSample.clip(Encoder.NONE, folder), "onnxruntime");
+
+    assertThat(folder.resolve("README.md")).content().contains("hears its first 2.0 s");
+  }
+
+  @Test
   void theProgramClassifiesTextsBesideOtherColumns() throws Exception {
     List<InputColumn> others =
         List.of(TableSample.category("text_words", "a", "b"), TableSample.number("stars", 3, 1));
