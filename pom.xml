@@ -75,6 +75,9 @@
     <picocli.version>4.7.7</picocli.version>
     <failsafe.version>3.3.2</failsafe.version>
     <imageio-webp.version>3.15.0</imageio-webp.version>
+    <jflac.version>1.5.2</jflac.version>
+    <jlayer.version>1.0.1</jlayer.version>
+    <jorbis.version>0.0.17</jorbis.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <parquet.version>1.18.2</parquet.version>
     <smallrye-config.version>3.18.1</smallrye-config.version>

@@ -152,6 +152,21 @@
         <version>${swagger-ui.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.jflac</groupId>
+        <artifactId>jflac-codec</artifactId>
+        <version>${jflac.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>javazoom</groupId>
+        <artifactId>jlayer</artifactId>
+        <version>${jlayer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jcraft</groupId>
+        <artifactId>jorbis</artifactId>
+        <version>${jorbis.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.twelvemonkeys.imageio</groupId>
         <artifactId>imageio-webp</artifactId>
         <version>${imageio-webp.version}</version>

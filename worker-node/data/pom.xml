@@ -12,7 +12,7 @@
 
   <artifactId>data</artifactId>
   <name>Trainyard :: data</name>
-  <description>Reads tables, pictures and IDX files, and turns them into chunks and batches. Uses no DL4J.</description>
+  <description>Reads tables, pictures, sounds and IDX files, and turns them into chunks and batches. Uses no DL4J.</description>
 
   <properties>
     <test.jvm>-XX:+UseSerialGC -Xmx1g</test.jvm>
@@ -42,6 +42,18 @@
     <dependency>
       <groupId>com.drewnoakes</groupId>
       <artifactId>metadata-extractor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jflac</groupId>
+      <artifactId>jflac-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>javazoom</groupId>
+      <artifactId>jlayer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jcraft</groupId>
+      <artifactId>jorbis</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.parquet</groupId>

@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.SoundNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +139,9 @@ public final class DatasetFiles {
   private static Optional<String> remedy(String name) {
     if (FileTypeDetection.hasPictureName(name)) {
       return Optional.of("Add the folder that has one folder of pictures for each class.");
+    }
+    if (SoundNames.matches(name)) {
+      return Optional.of("Add the folder that has one folder of clips for each class.");
     }
     Matcher ending = ENDING.matcher(name);
     return switch (ending.find() ? ending.group(1) : "") {

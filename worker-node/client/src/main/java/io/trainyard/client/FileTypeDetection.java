@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.SystemFiles;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.SoundNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,9 @@ final class FileTypeDetection {
                     hasTableName(name) && !hasTextName(name) && !PARQUET.matcher(name).find())) {
       return true;
     }
-    if (hasFoldersOfTexts(names) || hasRecordings(names)) {
+    if (hasFoldersOfTexts(names)
+        || hasRecordings(names)
+        || names.stream().anyMatch(SoundNames::matches)) {
       return false;
     }
     List<String> tables = names.stream().filter(FileTypeDetection::hasTableName).toList();

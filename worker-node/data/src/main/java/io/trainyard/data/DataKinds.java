@@ -18,6 +18,7 @@ import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.series.RecordingArchiveReader;
 import io.trainyard.data.series.SeriesData;
 import io.trainyard.data.series.TableOrSeriesReader;
+import io.trainyard.data.sound.SoundArchiveReader;
 import io.trainyard.data.sound.SoundData;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.StoredTablePreparation;
@@ -31,12 +32,14 @@ import org.jspecify.annotations.Nullable;
 /** The one list of the kinds of data, and of the readers of their uploads. */
 public final class DataKinds {
   /**
-   * The first reader that recognises an upload reads it. Recordings come before tables, because
-   * they can be Parquet files, too. Tables come before texts, because .txt files can lie beside
-   * their parts. Pictures come last, because their reader says why an archive holds nothing usable.
+   * The first reader that recognises an upload reads it. Sounds come first, because any files can
+   * lie beside them. Recordings come before tables, because they can be Parquet files, too. Tables
+   * come before texts, because .txt files can lie beside their parts. Pictures come last, because
+   * their reader says why an archive holds nothing usable.
    */
   private static final List<DataReader> READERS =
       List.of(
+          new SoundArchiveReader(DataKinds::readWithoutSounds),
           new RecordingArchiveReader(),
           new TableOrSeriesReader(),
           new TextArchiveReader(),
@@ -49,8 +52,16 @@ public final class DataKinds {
     return readerOf(upload).read(upload);
   }
 
+  private static ParsedDataset readWithoutSounds(Upload upload) throws IOException {
+    return readerOf(upload, READERS.subList(1, READERS.size())).read(upload);
+  }
+
   static DataReader readerOf(Upload upload) throws IOException {
-    for (DataReader reader : READERS) {
+    return readerOf(upload, READERS);
+  }
+
+  private static DataReader readerOf(Upload upload, List<DataReader> readers) throws IOException {
+    for (DataReader reader : readers) {
       if (reader.recognises(upload)) {
         return reader;
       }

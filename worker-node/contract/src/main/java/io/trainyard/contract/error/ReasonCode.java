@@ -345,6 +345,10 @@ public enum ReasonCode {
   NO_PICTURES,
   /** Neither folders nor names nor tables tell the classes of the pictures (file). */
   PICTURES_WITHOUT_CLASSES,
+  /** The archive or folder has no sound files (file). */
+  NO_CLIPS,
+  /** Neither folders nor names nor tables tell the classes of the clips (file). */
+  CLIPS_WITHOUT_CLASSES,
   /** Images and labels of an IDX dataset have to be uploaded together. */
   IDX_FILE_MISSING,
   /** The IDX files with images and labels were swapped. */

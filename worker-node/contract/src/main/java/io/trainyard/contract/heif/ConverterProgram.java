@@ -1,6 +1,7 @@
 package io.trainyard.contract.heif;
 
 import io.trainyard.contract.model.PictureUse;
+import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -9,12 +10,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** An installed converter. It works in a private folder, and sees only file names of ours. */
-record ConverterProgram(Path path) {
+public record ConverterProgram(Path path) {
+  /** An application that the Finder starts does not have Homebrew in its PATH. */
+  private static final String MAC_FOLDERS = ":/usr/bin:/opt/homebrew/bin:/usr/local/bin";
+
+  /** The folders of this computer's programs, as in PATH. */
+  public static final String SEARCH_PATH =
+      Objects.requireNonNullElse(System.getenv("PATH"), "")
+          + (System.getProperty("os.name").startsWith("Mac") ? MAC_FOLDERS : "");
+
   /** The fastest first. Windows has another convert.exe, which is therefore not named. */
   static final List<String> NAMES =
       List.of("sips", "heif-dec", "heif-convert", "magick", "magick.exe", "convert");
@@ -38,15 +48,35 @@ record ConverterProgram(Path path) {
           ? Optional.of(Files.readAllBytes(out))
           : Optional.empty();
     } finally {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
+      delete(folder);
+    }
+  }
+
+  /** The programs that are installed now, in the order of their names. */
+  public static List<ConverterProgram> find(List<String> names, String searchPath) {
+    List<File> folders =
+        Stream.of(searchPath.split(File.pathSeparator))
+            .map(File::new)
+            .filter(File::isAbsolute)
+            .toList();
+    return names.stream()
+        .flatMap(name -> folders.stream().map(folder -> new File(folder, name)))
+        .filter(file -> file.isFile() && file.canExecute())
+        .map(file -> new ConverterProgram(file.toPath()))
+        .toList();
+  }
+
+  /** Deletes a private folder with all that a program has left in it. */
+  public static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
       }
     }
   }
 
-  private boolean is(String start) {
+  /** Whether the program's name starts like this. */
+  public boolean is(String start) {
     return String.valueOf(path.getFileName()).startsWith(start);
   }
 
@@ -61,7 +91,8 @@ record ConverterProgram(Path path) {
         : List.of("heic:" + in + "[0]", "-depth", "8", "-quality", QUALITY, out);
   }
 
-  private boolean run(List<String> arguments, Path folder, Duration limit) throws IOException {
+  /** Whether the program succeeds in time. It gets no tokens. */
+  public boolean run(List<String> arguments, Path folder, Duration limit) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(path.toString()).directory(folder.toFile());
     builder.command().addAll(arguments);
     builder.environment().keySet().removeIf(name -> name.matches("TRAINYARD_.*|HF_TOKEN"));

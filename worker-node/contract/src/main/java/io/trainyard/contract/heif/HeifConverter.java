@@ -1,17 +1,13 @@
 package io.trainyard.contract.heif;
 
-import java.io.File;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Converts with the first installed program that can. Programs are looked for each time, so that a
@@ -21,15 +17,8 @@ public final class HeifConverter {
   /** Converters take about 5 bytes of memory for each pixel. */
   public static final long MAX_PIXELS = 110_000_000;
 
-  /** An application that the Finder starts does not have Homebrew in its PATH. */
-  private static final String MAC_FOLDERS = ":/usr/bin:/opt/homebrew/bin:/usr/local/bin";
-
   public static final HeifConverter INSTALLED =
-      new HeifConverter(
-          Objects.requireNonNullElse(System.getenv("PATH"), "")
-              + (System.getProperty("os.name").startsWith("Mac") ? MAC_FOLDERS : ""),
-          Duration.ofSeconds(30),
-          Clock.systemUTC());
+      new HeifConverter(ConverterProgram.SEARCH_PATH, Duration.ofSeconds(30), Clock.systemUTC());
 
   /** A program that cannot convert at all rests so many times as long as it took to find out. */
   private static final int REST = 10;
@@ -96,7 +85,7 @@ public final class HeifConverter {
     }
     Duration time = limit.multipliedBy(1 + picture.pixels() / PIXELS_IN_LIMIT);
     Result failure = new Result.NoConverter();
-    for (ConverterProgram program : programs()) {
+    for (ConverterProgram program : ConverterProgram.find(ConverterProgram.NAMES, searchPath)) {
       Ability ability = new Ability(program, picture.isAvif());
       Instant start = clock.instant();
       if (start.isBefore(restsUntil.getOrDefault(ability, start))) {
@@ -118,18 +107,5 @@ public final class HeifConverter {
   /** Whether both HEIC and AVIF can be converted. */
   public boolean works() throws IOException {
     return convert(HEIC) instanceof Result.Converted && convert(AVIF) instanceof Result.Converted;
-  }
-
-  private List<ConverterProgram> programs() {
-    List<File> folders =
-        Stream.of(searchPath.split(File.pathSeparator))
-            .map(File::new)
-            .filter(File::isAbsolute)
-            .toList();
-    return ConverterProgram.NAMES.stream()
-        .flatMap(name -> folders.stream().map(folder -> new File(folder, name)))
-        .filter(file -> file.isFile() && file.canExecute())
-        .map(file -> new ConverterProgram(file.toPath()))
-        .toList();
   }
 }

@@ -5,14 +5,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The command that installs a converter with the codecs of HEIC and AVIF. */
+/** The commands that install a converter: for HEIC and AVIF with their codecs, or for sounds. */
 public final class InstallCommand {
   private InstallCommand() {}
 
   public static String ofThisComputer() throws IOException {
+    return of(System.getProperty("os.name"), osRelease());
+  }
+
+  /** The command for this computer that installs FFmpeg, which converts sounds. */
+  public static String ofFfmpeg() throws IOException {
+    return ofFfmpeg(System.getProperty("os.name"), osRelease());
+  }
+
+  static String ofFfmpeg(String system, String osRelease) {
+    if (system.startsWith("Windows")) {
+      return "winget install Gyan.FFmpeg";
+    } else if (names(osRelease, "debian|ubuntu")) {
+      return "sudo apt install ffmpeg";
+    } else if (names(osRelease, "fedora|rhel")) {
+      return "sudo dnf install ffmpeg-free";
+    }
+    return names(osRelease, "arch") ? "sudo pacman -S ffmpeg" : "brew install ffmpeg";
+  }
+
+  private static String osRelease() throws IOException {
     Path release = Path.of("/etc/os-release");
-    return of(
-        System.getProperty("os.name"), Files.isReadable(release) ? Files.readString(release) : "");
+    return Files.isReadable(release) ? Files.readString(release) : "";
   }
 
   static String of(String system, String osRelease) {

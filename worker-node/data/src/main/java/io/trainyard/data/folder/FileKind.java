@@ -16,6 +16,7 @@ import java.util.function.Predicate;
  * @param classesFromNames says that the names of the files give the classes
  * @param none the reason for an archive without such files; takes its name
  * @param withoutClasses the reason if nothing tells their classes; takes its name
+ * @param speakerInNames whether 7_jackson_12 is of the class 7, and not of 7_jackson
  */
 public record FileKind(
     Predicate<ArchivePath> isItem,
@@ -25,7 +26,8 @@ public record FileKind(
     String ending,
     ImportNote classesFromNames,
     ReasonCode none,
-    ReasonCode withoutClasses) {
+    ReasonCode withoutClasses,
+    boolean speakerInNames) {
   public static final FileKind PICTURES =
       new FileKind(
           ArchivePath::isPicture,
@@ -35,7 +37,8 @@ public record FileKind(
           "jpg",
           ImportNote.CLASSES_FROM_NAMES,
           ReasonCode.NO_PICTURES,
-          ReasonCode.PICTURES_WITHOUT_CLASSES);
+          ReasonCode.PICTURES_WITHOUT_CLASSES,
+          false);
 
   boolean counts(ArchivePath path) {
     return isItem.test(path);

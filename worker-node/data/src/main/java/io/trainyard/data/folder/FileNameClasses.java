@@ -19,6 +19,8 @@ final class FileNameClasses implements ClassSource {
   private static final Pattern NAME =
       Pattern.compile("(.*[^\\d\\s._()-])[\\s._(-]*\\d+\\)?|(\\d{1,2})[\\s._-]+\\d+");
 
+  private static final Pattern SPOKEN = Pattern.compile("(\\d{1,2})_[\\p{L}\\d]+_\\d+");
+
   /** Words that cameras and programs put before a number. */
   private static final Set<String> NOT_CLASSES =
       Set.of(
@@ -73,6 +75,10 @@ final class FileNameClasses implements ClassSource {
 
   @Override
   public Optional<String> classOf(ArchivePath file) {
+    Matcher spoken = SPOKEN.matcher(kind.stem(file.file()));
+    if (kind.speakerInNames() && spoken.matches()) {
+      return Optional.of(spoken.group(1));
+    }
     Matcher name = NAME.matcher(kind.stem(file.file()));
     return name.matches()
         ? Optional.of(name.group(1) == null ? name.group(2) : name.group(1))

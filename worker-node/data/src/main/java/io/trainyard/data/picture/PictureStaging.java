@@ -27,6 +27,7 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagedPool;
+import io.trainyard.data.table.NumberedItems;
 import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
@@ -208,9 +209,9 @@ final class PictureStaging {
     Optional<StagedItems> test = staging.testItems(bytes);
     NumberLabel number = StagedNumberLabels.fit(name, training, splits, validation, test);
     return new Splits(
-        new NumberedPictures(training, shape),
-        validation.map(items -> new NumberedPictures(items, shape)),
-        test.map(items -> new NumberedPictures(items, shape)),
+        new NumberedItems(training, shape, NumberFormat.BYTE),
+        validation.map(items -> new NumberedItems(items, shape, NumberFormat.BYTE)),
+        test.map(items -> new NumberedItems(items, shape, NumberFormat.BYTE)),
         number);
   }
 

@@ -78,7 +78,7 @@ final class RecordingGroups {
                 .mapToLong(one -> byPerson && one.person() != 0 ? one.person() : one.block())
                 .toArray());
     List<DataWarning> warnings = new ArrayList<>(byPerson ? personWarnings(pool, all) : List.of());
-    int[] groups = withEqualItems(choice, related, warnings);
+    int[] groups = EqualItems.joinedWith(choice, related, warnings);
     boolean byTime = choice.holdOut().kind() == SplitKind.TIME;
     SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
     if (byTime) {
@@ -112,20 +112,6 @@ final class RecordingGroups {
             Map.of("group", UploadOptions.NO_GROUP),
             persons.size(),
             example));
-  }
-
-  private static int[] withEqualItems(SplitChoice choice, int[] related, List<DataWarning> warnings)
-      throws IOException {
-    EqualItems equal = EqualItems.find(choice.pool(), "");
-    ImportNote copies = equal.noteFor(choice.holdOut());
-    warnings.addAll(equal.warnings(copies, items -> 0));
-    int[] joined =
-        copies == ImportNote.EQUAL_ITEMS ? Groups.joined(related, equal.groups()) : related;
-    int before = Groups.count(related, related.length);
-    // A flat window that many blocks have would chain them all together.
-    return before == related.length || 2 * Groups.count(joined, joined.length) >= before
-        ? joined
-        : related;
   }
 
   private static Optional<DataWarning> check(

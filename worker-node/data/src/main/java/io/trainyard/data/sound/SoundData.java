@@ -43,6 +43,6 @@ public record SoundData(SoundPreparation sound) implements DataKind {
 
   @Override
   public ItemPreparer preparer(ItemShape shape) {
-    throw new UnsupportedOperationException("audio: write the preparer");
+    return new SoundItemPreparer(sound);
   }
 }

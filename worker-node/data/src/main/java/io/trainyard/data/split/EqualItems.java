@@ -52,6 +52,21 @@ public final class EqualItems {
     return new EqualItems(pool, Groups.byKey(hashes), table);
   }
 
+  /** Joins groups of related items that have equal ones, and adds the warnings about those. */
+  public static int[] joinedWith(SplitChoice choice, int[] related, List<DataWarning> warnings)
+      throws IOException {
+    EqualItems equal = find(choice.pool(), "");
+    ImportNote copies = equal.noteFor(choice.holdOut());
+    warnings.addAll(equal.warnings(copies, items -> 0));
+    int[] joined =
+        copies == ImportNote.EQUAL_ITEMS ? Groups.joined(related, equal.groups()) : related;
+    int before = Groups.count(related, related.length);
+    // A flat window that many blocks have would chain them all together.
+    return before == related.length || 2 * Groups.count(joined, joined.length) >= before
+        ? joined
+        : related;
+  }
+
   /** The live array, as {@link Groups} describes it. */
   public int[] groups() {
     return groups;

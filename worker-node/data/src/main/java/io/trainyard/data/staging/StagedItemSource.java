@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Staged items that were added in the format in which they are stored. Thread-safe. */
-record StagedItemSource(StagedItems staged, ItemShape itemShape, NumberFormat format)
+public record StagedItemSource(StagedItems staged, ItemShape itemShape, NumberFormat format)
     implements IndexedItems {
   @Override
   public long items() {

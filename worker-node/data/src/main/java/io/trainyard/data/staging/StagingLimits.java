@@ -9,7 +9,8 @@ package io.trainyard.data.staging;
 public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {
   private static final long STEP = 64L << 20;
 
-  void check(long before, long after) {
+  /** Throws if the growth from one size to the other is too much. */
+  public void check(long before, long after) {
     if (after > maxBytes) {
       throw DatasetErrors.invalidFile(
           "The unpacked items exceed the limit of " + maxBytes + " bytes.");

@@ -27,7 +27,8 @@ class LabelledArchiveTest {
           "avi",
           ImportNote.CLASSES_FROM_NAMES,
           ReasonCode.NO_PICTURES,
-          ReasonCode.PICTURES_WITHOUT_CLASSES);
+          ReasonCode.PICTURES_WITHOUT_CLASSES,
+          false);
 
   @TempDir Path folder;
   private final List<String> labels = new ArrayList<>();

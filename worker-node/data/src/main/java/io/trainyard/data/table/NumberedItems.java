@@ -1,15 +1,16 @@
-package io.trainyard.data.picture;
+package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.staging.StagedItems;
-import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Staged pictures that are each followed by their number. Thread-safe. */
-record NumberedPictures(StagedItems staged, ItemShape itemShape) implements IndexedItems {
+/** Staged items that are each followed by their number. Thread-safe. */
+public record NumberedItems(StagedItems staged, ItemShape itemShape, NumberFormat format)
+    implements IndexedItems {
   @Override
   public long items() {
     return staged.items();
@@ -24,7 +25,7 @@ record NumberedPictures(StagedItems staged, ItemShape itemShape) implements Inde
   public void read(long index, ByteBuffer into) throws IOException {
     ByteBuffer item = ByteBuffer.allocate(staged.itemBytes());
     staged.read(index, item);
-    into.put(item.array(), 0, itemShape.size());
+    into.put(item.array(), 0, itemBytes());
   }
 
   @Override

@@ -1,0 +1,12 @@
+package io.trainyard.data.sound;
+
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+
+/**
+ * A decoded file of a dataset.
+ *
+ * @param label its class, or the text of its number
+ * @param peak the size of its largest sample
+ */
+record Clip(ArchivePath path, DestinationSplit split, String label, int samples, float peak) {}

@@ -1,0 +1,207 @@
+package io.trainyard.data.sound;
+
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.LeftOutFiles;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.folder.LabelChoice;
+import io.trainyard.data.folder.LabelledArchive;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.sound.file.SoundFile;
+import io.trainyard.data.sound.file.UnreadableSoundException;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.ItemStaging.DestinationSplit;
+import io.trainyard.data.threads.ComputeThreads;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the clips of an upload on all free threads, each into a temporary file. They wait there
+ * until all lengths are known, from which the length of the items follows. Not thread-safe.
+ */
+final class DecodedClips implements Closeable {
+  private static final int MAX_THREADS = 64;
+  private static final int MAX_NAMED = 3;
+
+  private final Upload upload;
+  private final List<Decoding> all = new ArrayList<>();
+  private final List<Decoding> readable = new ArrayList<>();
+  private final AtomicLong bytes = new AtomicLong();
+  private final DatasetFaults faults = new DatasetFaults();
+  private final List<String> notes = new ArrayList<>();
+  private Optional<String> numberName = Optional.empty();
+
+  /** One thread fills it. */
+  private final class Decoding {
+    private final ArchivePath path;
+    private final SplitAndClass place;
+    private final SoundFile.Source source;
+    private final Path file;
+    private int samples;
+    private float peak;
+    private boolean complete;
+    private @Nullable String fault;
+
+    Decoding(ArchivePath path, SplitAndClass place, SoundFile.Source source) throws IOException {
+      this.path = path;
+      this.place = place;
+      this.source = source;
+      this.file = Files.createTempFile(upload.folder(), "clip-", ".staged");
+    }
+
+    Decoding run() throws IOException {
+      try (OutputStream out = Files.newOutputStream(file)) {
+        complete = SoundFile.read(source, SoundPreparation.RATE, piece -> write(piece, out));
+        ClipWindows.checkLength(samples);
+      } catch (UnreadableSoundException e) {
+        fault = e.getMessage();
+      }
+      return this;
+    }
+
+    private void write(float[] piece, OutputStream out) throws IOException {
+      ByteBuffer stored = ByteBuffer.allocate(piece.length * Float.BYTES);
+      long before = bytes.getAndAdd(stored.capacity());
+      upload.limits().check(before, before + stored.capacity());
+      stored.asFloatBuffer().put(piece);
+      out.write(stored.array());
+      samples += piece.length;
+      peak = Math.max(peak, ClipWindows.peak(piece));
+    }
+  }
+
+  DecodedClips(Upload upload) {
+    this.upload = upload;
+  }
+
+  /** Throws INVALID_DATASET unless some clips have labels and can be read. */
+  void read() throws IOException {
+    LabelChoice label = LabelChoice.of(upload.options().label(), upload.options().predict());
+    label = read(upload.file(), label, false);
+    if (upload.test().isPresent()) {
+      read(upload.test().get(), label, true);
+    }
+    LeftOutFiles cutOff = new LeftOutFiles("", "");
+    for (Decoding clip : all) {
+      if (clip.fault != null) {
+        faults.add(DatasetFault.ofFile(clip.path.toString(), clip.fault));
+      } else {
+        readable.add(clip);
+        if (!clip.complete) {
+          cutOff.add(clip.path);
+        }
+      }
+    }
+    if (cutOff.count() > 0) {
+      notes.add(ImportNote.CLIPS_CUT_OFF.sentence(cutOff.count(), readable.size(), cutOff.first()));
+    }
+    if (readable.isEmpty()) {
+      String named =
+          faults.first().stream()
+              .limit(MAX_NAMED)
+              .map(DatasetFault::words)
+              .collect(Collectors.joining("; "));
+      throw DatasetErrors.withFaults(
+          DatasetErrors.invalidFile("None of the clips can be read: " + named + "."),
+          faults.count(),
+          faults.count(),
+          faults.first());
+    }
+  }
+
+  /** Returns the choice for a test archive, whose few labels must not be judged on their own. */
+  private LabelChoice read(DatasetFile file, LabelChoice label, boolean test) throws IOException {
+    List<String> known =
+        all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList();
+    try (LabelledArchive archive =
+        LabelledArchive.open(file, SoundArchiveReader.CLIPS, upload.folder(), known, label)) {
+      int first = all.size();
+      notes.addAll(
+          archive.forEach(
+              (path, place, entry) ->
+                  all.add(
+                      new Decoding(
+                          test ? ArchivePath.parse(file.name() + "/" + path.whole()) : path,
+                          test
+                              ? new SplitAndClass(DestinationSplit.TEST, place.className())
+                              : place,
+                          () -> archive.zip().open(entry)))));
+      List<Decoding> added = all.subList(first, all.size());
+      ComputeThreads.shared()
+          .map(
+              added.size(),
+              MAX_THREADS,
+              Thread.currentThread()::isInterrupted,
+              (i, stopped) ->
+                  stopped.getAsBoolean()
+                      ? Optional.<Decoding>empty()
+                      : Optional.of(added.get(i).run()))
+          .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
+      numberName = test ? numberName : archive.numberName();
+      return label.with(numberName.isPresent() ? LabelKind.NUMBER : LabelKind.CLASSES);
+    }
+  }
+
+  List<Clip> clips() {
+    return readable.stream()
+        .map(
+            clip ->
+                new Clip(
+                    clip.path,
+                    clip.place.split(),
+                    clip.place.className().orElseThrow(),
+                    clip.samples,
+                    clip.peak))
+        .toList();
+  }
+
+  /** Passes on the samples of one of the {@link #clips}, once. The last piece can be shorter. */
+  void take(int clip, int length, SoundFile.Pieces pieces) throws IOException {
+    Path file = readable.get(clip).file;
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int left = readable.get(clip).samples; left > 0; left -= length) {
+        float[] piece = new float[Math.min(left, length)];
+        ByteBuffer.wrap(in.readNBytes(piece.length * Float.BYTES)).asFloatBuffer().get(piece);
+        pieces.add(piece);
+      }
+    }
+    Files.delete(file);
+  }
+
+  /** What the label is called if it is a number. */
+  Optional<String> numberName() {
+    return numberName;
+  }
+
+  DatasetFaults faults() {
+    return faults;
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Decoding clip : all) {
+      Files.deleteIfExists(clip.file);
+    }
+  }
+}

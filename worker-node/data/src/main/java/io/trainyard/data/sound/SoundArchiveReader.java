@@ -1,0 +1,89 @@
+package io.trainyard.data.sound;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.SoundNames;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.FileKind;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.ItemStaging;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads archives of clips. One that makes a dataset without its sounds is read without them, as the
+ * versions that knew no sounds did.
+ */
+public final class SoundArchiveReader implements DataReader {
+  static final FileKind CLIPS =
+      new FileKind(
+          path -> SoundNames.matches(path.file()),
+          "clip",
+          "clips",
+          "WAV, MP3 or other",
+          "wav",
+          ImportNote.CLASSES_FROM_CLIP_NAMES,
+          ReasonCode.NO_CLIPS,
+          ReasonCode.CLIPS_WITHOUT_CLASSES,
+          true);
+
+  private static final Logger LOG = LoggerFactory.getLogger(SoundArchiveReader.class);
+
+  private final WithoutSounds others;
+
+  /** The readers of all other kinds. */
+  public interface WithoutSounds {
+    ParsedDataset read(Upload upload) throws IOException;
+  }
+
+  public SoundArchiveReader(WithoutSounds others) {
+    this.others = others;
+  }
+
+  @Override
+  public boolean recognises(Upload upload) throws IOException {
+    if (upload.sentAs() != Upload.SentAs.ARCHIVE
+        || upload.options().series().wantsSeries()
+        || upload.options().series().horizon() != null) {
+      return false;
+    }
+    long[] surplus = {0};
+    try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
+      zip.forEach(
+          (path, entry) -> surplus[0] += CLIPS.isItem().test(path) ? 1 : isRival(path) ? -1 : 0);
+    }
+    return surplus[0] > 0;
+  }
+
+  /** Texts do not count, because each clip may have its transcript. */
+  private static boolean isRival(ArchivePath path) {
+    return path.isPicture() || (path.isTable() && !path.ending().equals("txt"));
+  }
+
+  @Override
+  public ParsedDataset read(Upload upload) throws IOException {
+    try {
+      return others.read(upload);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.INVALID_DATASET) {
+        throw e;
+      }
+      LOG.debug("Without its sounds, the archive is no dataset: {}", e.problem().detail());
+    }
+    Upload.refuseTableSplits(upload.options());
+    ItemStaging staging = upload.openStaging();
+    try (DecodedClips clips = new DecodedClips(upload)) {
+      clips.read();
+      return new ClipStaging(staging, clips, upload.options()).toDataset();
+    } catch (IOException | RuntimeException e) {
+      staging.close();
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package io.trainyard.data.sound;
+
+import static io.trainyard.data.sound.ClipWindows.seconds;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.SoundNames;
+import io.trainyard.contract.model.PictureUse;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.FolderLayout;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.kind.Item;
+import io.trainyard.data.kind.ItemPreparer;
+import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.sound.WindowStream.Window;
+import io.trainyard.data.sound.file.SoundFile;
+import io.trainyard.data.sound.file.UnreadableSoundException;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts sound files, or their samples, for one request. */
+final class SoundItemPreparer implements ItemPreparer {
+  private static final List<String> COLUMNS = List.of("file", "from", "to", "label");
+  private static final int LABEL = 3;
+  private static final int MAX_NOTES = 5;
+
+  private final SoundPreparation sound;
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  SoundItemPreparer(SoundPreparation sound) {
+    this.sound = sound;
+  }
+
+  @Override
+  public SoundPreparation preparation() {
+    return sound;
+  }
+
+  @Override
+  public void checkKind(Class<? extends Item> kind) {
+    if (kind == Item.Row.class) {
+      throw noSound();
+    }
+  }
+
+  private static TrainyardException noSound() {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_ITEM,
+        "item",
+        "This model was trained on sounds. Send a sound file, a zip file of them, or as \"item\" one list of samples from -1 to 1 at 16,000 Hz.");
+  }
+
+  private static TrainyardException refused(UnreadableSoundException why) {
+    return new TrainyardException(
+        ErrorCode.INVALID_ITEM, "The clip " + why.getMessage() + ".", why);
+  }
+
+  @Override
+  public ItemSink.PendingItem start(Item item) {
+    PreparedItem prepared = prepare(item);
+    return () -> prepared;
+  }
+
+  @Override
+  public PreparedItem prepare(Item item) {
+    Window[] loudest = {new Window(0, new float[0], true)};
+    WindowStream windows =
+        new WindowStream(
+            window ->
+                loudest[0] =
+                    window.from() == 0 || window.energy() > loudest[0].energy()
+                        ? window
+                        : loudest[0]);
+    List<String> own = new ArrayList<>();
+    try {
+      if (item instanceof Item.Picture file) {
+        byte[] bytes = file.file(PictureUse.MAX_STORED_FILE_BYTES);
+        if (!SoundFile.read(() -> new ByteArrayInputStream(bytes), sound.samples(), windows)) {
+          own.add(ImportNote.CLIP_CUT_OFF.sentence());
+        }
+      } else {
+        addSamples((Item.Values) item, windows);
+      }
+      windows.finish();
+    } catch (UnreadableSoundException e) {
+      throw refused(e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Window used = loudest[0];
+    if (windows.count() > 1) {
+      own.add(ImportNote.LOUDEST_WINDOW.sentence(seconds(used.from()), seconds(used.to())));
+    }
+    return item(used, own);
+  }
+
+  private void addSamples(Item.Values item, WindowStream windows) throws IOException {
+    List<@Nullable Object> values = item.values();
+    for (int from = 0; from < values.size(); from += sound.samples()) {
+      float[] piece = new float[Math.min(sound.samples(), values.size() - from)];
+      for (int i = 0; i < piece.length; i++) {
+        piece[i] = values.get(from + i) instanceof Number number ? number.floatValue() : Float.NaN;
+      }
+      // Resampling and lossy formats overshoot a little, so only far larger values are a mistake.
+      if (item.lists() > 1 || !(ClipWindows.peak(piece) <= 2)) {
+        throw noSound();
+      }
+      windows.add(piece);
+    }
+  }
+
+  private PreparedItem item(Window window, List<String> others) {
+    List<String> all = new ArrayList<>(others);
+    if (ClipWindows.peak(window.samples()) < ClipWindows.SILENT) {
+      all.add(ImportNote.CLIP_SILENT.sentence());
+    }
+    return new PreparedItem(
+        ItemContent.of(Arrays.copyOf(window.samples(), sound.samples())), null, all);
+  }
+
+  @Override
+  public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
+      throws IOException {
+    byte[] start;
+    try (InputStream in = Files.newInputStream(file.path())) {
+      start = in.readNBytes(2);
+    }
+    if (Arrays.equals(start, new byte[] {'P', 'K'})) {
+      try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+        readArchive(zip, classes, sink);
+      }
+    } else if (SoundNames.matches(file.name())
+        || SoundFile.isSound(() -> Files.newInputStream(file.path()))) {
+      sink.begin(COLUMNS.subList(0, LABEL), null);
+      answer(file.name(), List.of(), () -> Files.newInputStream(file.path()), sink);
+    } else {
+      throw noSound();
+    }
+    return notes();
+  }
+
+  private void readArchive(UntrustedZipFile zip, List<String> classes, ItemSink sink)
+      throws IOException {
+    List<ArchivePath> clips = new ArrayList<>();
+    zip.forEach(
+        (path, entry) -> {
+          if (SoundNames.matches(path.file())) {
+            clips.add(path);
+          }
+        });
+    if (clips.isEmpty()) {
+      throw DatasetErrors.invalidFile(ReasonCode.NO_CLIPS, zip.file().name());
+    }
+    FolderLayout layout = new FolderLayout(classes);
+    clips.forEach(layout::add);
+    layout.interpret();
+    boolean labelled =
+        clips.stream()
+            .flatMap(path -> layout.find(path).className().stream())
+            .anyMatch(classes::contains);
+    sink.begin(
+        labelled ? COLUMNS : COLUMNS.subList(0, LABEL),
+        labelled ? new ItemSink.LabelColumn(COLUMNS.get(LABEL), LABEL) : null);
+    zip.forEach(
+        (path, entry) -> {
+          if (SoundNames.matches(path.file())) {
+            String label = layout.find(path).className().orElse("");
+            answer(
+                path.whole(), labelled ? List.of(label) : List.of(), () -> zip.open(entry), sink);
+          }
+        });
+  }
+
+  /** Adds an item for each window of a file, and one without an answer if it cannot be read. */
+  private void answer(String file, List<String> label, SoundFile.Source source, ItemSink sink)
+      throws IOException {
+    WindowStream windows =
+        new WindowStream(
+            window -> {
+              String from = seconds(window.from());
+              String to = seconds(window.to());
+              String name = window.whole() ? file : file + ", " + from + " to " + to + " s";
+              sink.add(name, cells(file, from, to, label), () -> item(window, List.of()));
+            });
+    try {
+      if (!SoundFile.read(source, sound.samples(), windows) && notes.size() < MAX_NOTES) {
+        notes.add(Words.printable(file) + ": " + ImportNote.CLIP_CUT_OFF.sentence());
+      }
+      windows.finish();
+    } catch (UnreadableSoundException e) {
+      sink.add(
+          file,
+          cells(file, "", "", label),
+          () -> {
+            throw refused(e);
+          });
+    }
+    if (windows.count() > 1) {
+      notes.add(ImportNote.SOUND_WINDOWS.sentence(seconds(sound.samples())));
+    }
+  }
+
+  private static List<String> cells(String file, String from, String to, List<String> label) {
+    return Stream.concat(Stream.of(file, from, to), label.stream()).toList();
+  }
+
+  @Override
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+}

@@ -1,0 +1,214 @@
+package io.trainyard.data.sound.file;
+
+import static io.trainyard.contract.dataset.SoundPreparation.RATE;
+
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.heif.ConverterProgram;
+import io.trainyard.contract.heif.InstallCommand;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decodes one file to pieces of mono samples from -1 to 1, at the rate of items. Blocking. */
+public final class SoundFile {
+  public static final int MAX_MINUTES = 60;
+
+  private static final Logger LOG = LoggerFactory.getLogger(SoundFile.class);
+  private static final int MAX_MEGABYTES = 2048;
+  private static final int MIN_RATE = 1_000;
+  private static final int MAX_RATE = 384_000;
+
+  /** Floats may overshoot, but not like whole numbers that were never scaled. */
+  private static final float MAX_VALUE = 100;
+
+  private static final List<String> CONVERTERS = List.of("ffmpeg", "ffmpeg.exe", "afconvert");
+  private static final Duration CONVERSION_TIME = Duration.ofMinutes(2);
+
+  private final Pieces pieces;
+  private final float[] piece;
+  private long samples;
+  private boolean complete = true;
+
+  /** Opens the file, perhaps more than once. */
+  public interface Source {
+    InputStream open() throws IOException;
+  }
+
+  /** Receives the pieces in their order. Only the last one can be shorter. */
+  public interface Pieces {
+    void add(float[] piece) throws IOException;
+  }
+
+  private SoundFile(int length, Pieces pieces) {
+    this.piece = new float[length];
+    this.pieces = pieces;
+  }
+
+  /**
+   * Decodes a file of any name, as far as it goes.
+   *
+   * @param length the samples of a piece
+   * @return false if it is cut off or damaged after its start
+   */
+  public static boolean read(Source source, int length, Pieces pieces)
+      throws IOException, UnreadableSoundException {
+    return read(source, length, pieces, ConverterProgram.SEARCH_PATH);
+  }
+
+  static boolean read(Source source, int length, Pieces pieces, String searchPath)
+      throws IOException, UnreadableSoundException {
+    SoundFile file = new SoundFile(length, pieces);
+    try (BufferedInputStream in = new BufferedInputStream(source.open())) {
+      Optional<SoundFormat> format = SoundFormat.of(in);
+      if (format.isEmpty()) {
+        throw new UnreadableSoundException(ImportNote.FAULT_NO_SOUND);
+      }
+      if (!file.decode(format.get(), in)) {
+        file.convert(source, format.get(), ConverterProgram.find(CONVERTERS, searchPath));
+      }
+    } catch (ZipException | EOFException e) {
+      throw new UnreadableSoundException(ImportNote.FAULT_CUT_OFF);
+    }
+    if (file.samples % length > 0) {
+      pieces.add(Arrays.copyOf(file.piece, (int) (file.samples % length)));
+    }
+    return file.complete;
+  }
+
+  /** Whether a file starts like a sound. */
+  public static boolean isSound(Source source) throws IOException {
+    try (BufferedInputStream in = new BufferedInputStream(source.open())) {
+      return SoundFormat.of(in).isPresent();
+    } catch (EOFException e) {
+      return true; // It ends within an ID3 tag, as reading it will say.
+    }
+  }
+
+  /** Returns false if the file is none for our decoders; it has then given no samples. */
+  private boolean decode(SoundFormat format, BufferedInputStream in)
+      throws IOException, UnreadableSoundException {
+    Frames frames = guarded(() -> format.open(in).orElse(null));
+    if (frames == null) {
+      return false;
+    }
+    float[] block = guarded(frames::next);
+    if (block == null) {
+      return complete;
+    } else if (frames.rate() < MIN_RATE || frames.rate() > MAX_RATE) {
+      throw new UnreadableSoundException(ImportNote.FAULT_UNDECODABLE);
+    }
+    Resampler resampler = new Resampler(frames.rate());
+    for (; block != null; block = guarded(frames::next)) {
+      for (float value : block) {
+        if (!(Math.abs(value) <= MAX_VALUE)) {
+          throw new UnreadableSoundException(ImportNote.FAULT_SAMPLES);
+        }
+      }
+      add(resampler.add(block));
+    }
+    add(resampler.finish());
+    return true;
+  }
+
+  private interface Step<T> {
+    @Nullable T run() throws IOException;
+  }
+
+  /** The libraries answer damage with all kinds of exceptions. */
+  private <T> @Nullable T guarded(Step<T> step) throws InterruptedIOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("the decoding was cancelled");
+    }
+    try {
+      return step.run();
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("A sound file is damaged or of an unknown variant.", e);
+      complete = false;
+      return null;
+    }
+  }
+
+  private void add(float[] block) throws IOException, UnreadableSoundException {
+    if (samples + block.length > MAX_MINUTES * 60L * RATE) {
+      throw tooLong();
+    }
+    int at = (int) (samples % piece.length);
+    samples += block.length;
+    for (float value : block) {
+      piece[at++] = Math.max(-1, Math.min(1, value));
+      if (at == piece.length) {
+        pieces.add(piece.clone());
+        at = 0;
+      }
+    }
+  }
+
+  private static UnreadableSoundException tooLong() {
+    return new UnreadableSoundException(ImportNote.FAULT_LONG_SOUND, MAX_MINUTES, MAX_MEGABYTES);
+  }
+
+  private void convert(Source source, SoundFormat format, List<ConverterProgram> programs)
+      throws IOException, UnreadableSoundException {
+    if (programs.isEmpty() && complete) {
+      throw new UnreadableSoundException(
+          ImportNote.FAULT_NO_SOUND_CONVERTER, InstallCommand.ofFfmpeg());
+    }
+    Path folder = Files.createTempDirectory("trainyard-sound");
+    try {
+      String name = "in." + format.ending();
+      copy(source, folder.resolve(name));
+      Path out = folder.resolve("out.wav");
+      for (ConverterProgram program : programs) {
+        if (program.run(arguments(program, name, format), folder, CONVERSION_TIME)
+            && Files.isRegularFile(out)) {
+          complete = true;
+          try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(out))) {
+            if (decode(SoundFormat.WAV, in) && samples > 0) {
+              return;
+            }
+          }
+        }
+      }
+      throw new UnreadableSoundException(ImportNote.FAULT_UNDECODABLE);
+    } finally {
+      ConverterProgram.delete(folder);
+    }
+  }
+
+  private static void copy(Source source, Path to) throws IOException, UnreadableSoundException {
+    try (InputStream in = source.open();
+        OutputStream out = Files.newOutputStream(to)) {
+      for (int megabytes = 0; megabytes < MAX_MEGABYTES; megabytes++) {
+        byte[] part = in.readNBytes(1 << 20);
+        if (part.length == 0) {
+          return;
+        }
+        out.write(part);
+      }
+    }
+    throw tooLong();
+  }
+
+  /** With the format stated, FFmpeg takes no file for a playlist that names other files. */
+  private static List<String> arguments(ConverterProgram program, String in, SoundFormat format) {
+    String line =
+        program.is("afconvert")
+            ? "-f WAVE -d LEI16@" + RATE + " " + in + " out.wav"
+            : "-nostdin -y -protocol_whitelist file -f %s -i %s -vn -t %s -ac 1 -ar %s -c:a pcm_s16le out.wav"
+                .formatted(format.ending(), in, MAX_MINUTES * 60 + 1, RATE);
+    return List.of(line.split(" "));
+  }
+}
