@@ -1,5 +1,6 @@
 package io.trainyard.desktop.kind;
 
+import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 
 /** Draws one item of a dataset. Use it on the JavaFX thread. */
@@ -8,8 +9,8 @@ public interface ItemDrawing {
   double TILE_HEIGHT = 56;
 
   /** The item for a line of samples, about twice as wide as high at most. */
-  Node tile();
+  Node tile(Translations texts);
 
   /** The item within a square. */
-  Node square(double side);
+  Node square(Translations texts, double side);
 }

@@ -1,6 +1,8 @@
 package io.trainyard.desktop.kind;
 
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Receives what the user asks the models that are tried. Use it on the JavaFX thread. */
@@ -13,4 +15,7 @@ public interface Questions {
 
   /** Removes the question and its answers. */
   void askNothing();
+
+  /** Has the cluster decode a sound file for the model that is tried now. The function blocks. */
+  Function<byte[], HeardClip> listener();
 }

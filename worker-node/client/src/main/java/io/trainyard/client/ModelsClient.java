@@ -9,6 +9,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -174,6 +175,14 @@ public final class ModelsClient {
         Call.of(Route.MODEL_SIMILAR, model)
             .body(picture.mediaType(), BodyPublishers.ofByteArray(picture.bytes()));
     return calls.json(call.within(PREDICTION).asRepeatable(), SimilarPictures.class);
+  }
+
+  /** A sound file of any format as a model of sounds hears it. */
+  public HeardClip clip(String model, byte[] file) {
+    Call call =
+        Call.of(Route.MODEL_CLIP, model)
+            .body("application/octet-stream", BodyPublishers.ofByteArray(file));
+    return calls.json(call.within(PREDICTION).asRepeatable(), HeardClip.class);
   }
 
   /** Classifies an item of any kind of model. */

@@ -17,6 +17,8 @@ import io.trainyard.desktop.kind.picture.PictureItems;
 import io.trainyard.desktop.kind.picture.PictureKindView;
 import io.trainyard.desktop.kind.recording.RecordingItems;
 import io.trainyard.desktop.kind.recording.RecordingKindView;
+import io.trainyard.desktop.kind.sound.SoundItems;
+import io.trainyard.desktop.kind.sound.SoundKindView;
 import io.trainyard.desktop.kind.table.TableItems;
 import io.trainyard.desktop.kind.table.TableKindView;
 import java.util.List;
@@ -50,7 +52,7 @@ public final class KindViews {
 
         @Override
         public ModelItems sound(SoundPreparation sound) {
-          return new RecordingItems();
+          return new SoundItems(sound.samples());
         }
       };
 
@@ -66,7 +68,7 @@ public final class KindViews {
       case TABLE -> new TableKindView();
       case PICTURE -> new PictureKindView();
       case SERIES -> new RecordingKindView();
-      case SOUND -> new UnknownKindView();
+      case SOUND -> new SoundKindView();
       case FORECAST -> new ForecastKindView();
     };
   }

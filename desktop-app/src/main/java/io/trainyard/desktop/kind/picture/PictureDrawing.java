@@ -2,6 +2,7 @@ package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
 import java.util.Objects;
 import javafx.scene.Node;
@@ -12,7 +13,7 @@ import javafx.scene.image.ImageView;
 /** Draws the image of an item, keeping its proportions. */
 record PictureDrawing(ItemSample item) implements ItemDrawing {
   @Override
-  public Node tile() {
+  public Node tile(Translations texts) {
     ImageView view = fitted(2 * TILE_HEIGHT, TILE_HEIGHT);
     // Smoothing would blur small images when they are enlarged.
     view.setSmooth(view.getImage().getHeight() > TILE_HEIGHT);
@@ -22,7 +23,7 @@ record PictureDrawing(ItemSample item) implements ItemDrawing {
   }
 
   @Override
-  public Node square(double side) {
+  public Node square(Translations texts, double side) {
     return fitted(side, side);
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.desktop.kind.recording;
 
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 
 /** Draws a recording as a plot. */
@@ -9,12 +10,12 @@ record RecordingDrawing(RecordingSample recording) implements ItemDrawing {
   private static final double TILE_WIDTH = 120;
 
   @Override
-  public Node tile() {
+  public Node tile(Translations texts) {
     return new RecordingPlot(recording, TILE_WIDTH, TILE_HEIGHT);
   }
 
   @Override
-  public Node square(double side) {
+  public Node square(Translations texts, double side) {
     return new RecordingPlot(recording, side, side);
   }
 }

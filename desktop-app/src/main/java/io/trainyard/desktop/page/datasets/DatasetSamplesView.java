@@ -5,7 +5,6 @@ import static io.trainyard.desktop.kind.ItemDrawing.TILE_HEIGHT;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -97,12 +96,7 @@ final class DatasetSamplesView {
     // Tiles that do not fit wrap into a second line, which is not shown.
     FlowPane tiles =
         new FlowPane(
-            GAP,
-            GAP,
-            samples.stream()
-                .limit(MAX_IN_CLASS)
-                .map(DatasetSamplesView::tile)
-                .toArray(Node[]::new));
+            GAP, GAP, samples.stream().limit(MAX_IN_CLASS).map(this::tile).toArray(Node[]::new));
     tiles.setMinHeight(TILE_HEIGHT);
     tiles.setPrefHeight(TILE_HEIGHT);
     tiles.setMaxHeight(TILE_HEIGHT);
@@ -113,7 +107,7 @@ final class DatasetSamplesView {
     return LabelFactory.line(12, name, tiles);
   }
 
-  private static Node tile(ItemSample sample) {
-    return KindViews.drawing(sample).map(ItemDrawing::tile).orElseGet(Region::new);
+  private Node tile(ItemSample sample) {
+    return KindViews.drawing(sample).map(drawing -> drawing.tile(texts)).orElseGet(Region::new);
   }
 }

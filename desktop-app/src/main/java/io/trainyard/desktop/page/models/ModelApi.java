@@ -4,6 +4,7 @@ import io.trainyard.client.PictureFile;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -44,6 +45,9 @@ interface ModelApi {
 
   /** The training pictures that are most like an image; empty for a model without an encoder. */
   List<AssessedItem.Place> similar(String runId, byte[] picture);
+
+  /** A sound file as the model hears it. */
+  HeardClip clip(String runId, byte[] file);
 
   ModelDetails details(String runId);
 
@@ -96,6 +100,11 @@ interface ModelApi {
       @Override
       public List<AssessedItem.Place> similar(String runId, byte[] picture) {
         return client.get().models().similar(runId, PictureFile.of(picture)).pictures();
+      }
+
+      @Override
+      public HeardClip clip(String runId, byte[] file) {
+        return client.get().models().clip(runId, file);
       }
 
       @Override

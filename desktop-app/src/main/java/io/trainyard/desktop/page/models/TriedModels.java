@@ -1,10 +1,12 @@
 package io.trainyard.desktop.page.models;
 
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -112,6 +114,12 @@ final class TriedModels implements Questions {
   @Override
   public void askNothing() {
     ask(null);
+  }
+
+  @Override
+  public Function<byte[], HeardClip> listener() {
+    String run = leading().orElseThrow().runId();
+    return file -> api.clip(run, file);
   }
 
   /** Asks all models; null removes the question. */

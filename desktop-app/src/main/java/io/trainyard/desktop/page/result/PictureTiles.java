@@ -13,7 +13,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Draws the pictures or recordings of a dataset. Use it on the JavaFX thread. */
+/** Draws the pictures, recordings or clips of a dataset. Use it on the JavaFX thread. */
 public record PictureTiles(Translations texts) {
   private static final double SIMILAR = 56;
   private static final double GAP = 4;
@@ -47,7 +47,8 @@ public record PictureTiles(Translations texts) {
     ItemSample item = place.item();
     if (item != null) {
       String where = new AssessedItemTexts(texts).place(place);
-      KindViews.drawing(item).ifPresent(drawing -> frame.getChildren().add(drawing.square(size)));
+      KindViews.drawing(item)
+          .ifPresent(drawing -> frame.getChildren().add(drawing.square(texts, size)));
       frame.setAccessibleText(item.label() + " " + where);
       Tooltip.install(frame, new Tooltip(item.label() + "\n" + where));
     }

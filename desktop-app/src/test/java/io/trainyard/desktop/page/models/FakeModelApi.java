@@ -5,9 +5,12 @@ import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -29,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +138,14 @@ final class FakeModelApi implements ModelApi {
       throw new UncheckedIOException(e);
     }
     return List.of("A note about the file.", ImportNote.ITEM_UNFAMILIAR.sentence(1_002));
+  }
+
+  /** The files of tests are clips already; one of more than a second has several windows. */
+  @Override
+  public HeardClip clip(String runId, byte[] file) {
+    check();
+    boolean longer = PlainWav.samples(file).length > SoundPreparation.RATE;
+    return new HeardClip(Base64.getEncoder().encodeToString(file), longer, List.of("A note."));
   }
 
   @Override

@@ -7,8 +7,10 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.CutOffTexts;
@@ -207,6 +209,28 @@ class TryPaneTest {
     Files.writeString(texts.resolve("review-8.txt"), "Dull.");
 
     assertThat(after(pane, () -> pane.open(List.of(texts)))).contains("review-8.txt");
+  }
+
+  @Test
+  void drawsAndAnswersAClipAndListsTheWindowsOfALongerOne() throws Exception {
+    TryPane pane =
+        ready(details(new SoundPreparation(SoundPreparation.RATE, null)), Language.ENGLISH);
+    Path clip = Files.write(folder.resolve("bark.ogg"), PlainWav.of(new float[8_000]));
+    Path walk = Files.write(folder.resolve("walk.ogg"), PlainWav.of(new float[32_000]));
+    api.answersCsv =
+        "file,from,to,prediction,probability,unfamiliar,notes\r\n"
+            + "walk.ogg,0,1,cat,0.9,no,\r\nwalk.ogg,1,2,dog,0.9,no,\r\n";
+
+    assertThat(after(pane, () -> pane.open(List.of(clip)))).contains("bark.ogg\nA note.", "0.5 s");
+    assertThat(((Label) pane.lookup(".answer")).getText()).isEqualTo("7");
+
+    assertThat(after(pane, () -> pane.open(List.of(walk)))).contains("2 answers", "from", "to");
+
+    api.down = true;
+    assertThat(after(pane, () -> pane.open(List.of(clip))))
+        .contains("No master answers.")
+        .doesNotContain("0.5 s");
+    assertThat(((Label) pane.lookup(".answer")).getText()).isEmpty();
   }
 
   private static ModelDetails photos() {

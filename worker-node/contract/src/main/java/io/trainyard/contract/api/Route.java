@@ -78,6 +78,7 @@ public enum Route {
   MODEL_TEST_ITEMS("GET", "/api/v1/models/{model}/test-items", TOKEN, MASTER),
   MODEL_ASSESSMENT("GET", "/api/v1/models/{model}/assessment", TOKEN, MASTER),
   MODEL_SIMILAR("POST", "/api/v1/models/{model}/similar", TOKEN, MASTER),
+  MODEL_CLIP("POST", "/api/v1/models/{model}/clip", TOKEN, MASTER),
   MODEL_PREDICTIONS("POST", "/api/v1/models/{model}/predictions", TOKEN, MASTER),
   MODEL_ONNX("GET", "/api/v1/models/{model}/onnx", TOKEN, MASTER),
   ENCODERS("GET", "/api/v1/encoders", TOKEN, MASTER),

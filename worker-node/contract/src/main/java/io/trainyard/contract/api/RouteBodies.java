@@ -21,6 +21,7 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
 import io.trainyard.contract.model.ModelInputs;
@@ -126,6 +127,7 @@ public final class RouteBodies {
       case MODEL_PREDICT -> Optional.of(Prediction.class);
       case MODEL_ASSESSMENT -> Optional.of(Assessment.class);
       case MODEL_SIMILAR -> Optional.of(SimilarPictures.class);
+      case MODEL_CLIP -> Optional.of(HeardClip.class);
       case MODEL_INPUTS -> Optional.of(ModelInputs.class);
       case MODEL_PREDICTIONS -> Optional.of(PredictionList.class);
       case ENCODERS -> Optional.of(EncoderList.class);

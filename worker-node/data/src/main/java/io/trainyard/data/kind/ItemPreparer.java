@@ -1,7 +1,9 @@
 package io.trainyard.data.kind;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +31,11 @@ public interface ItemPreparer {
   /** The same in two parts. Several threads may call this at once, but not its results. */
   default ItemSink.PendingItem start(Item item) {
     return () -> prepare(item);
+  }
+
+  /** Converts a sound file to the clip that is answered. Throws INVALID_ITEM if it cannot. */
+  default HeardClip heard(byte[] file) {
+    throw new TrainyardException(ErrorCode.INVALID_ITEM, "This model was not trained on sounds.");
   }
 
   /**

@@ -2,12 +2,19 @@ package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.score.AssessedItem;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Items with their labels and the model's answers. */
 record ItemCards(List<AssessedItem> items) {
-  record Card(AssessedItem item, ShownItem shown) {
+  /** For the sound of one list: nine clips of 5 s. A report has two lists. */
+  private static final int MAX_SOUND_CHARACTERS = 2_000_000;
+
+  /**
+   * @param playable whether the report contains the sound of its clip, if it has one
+   */
+  record Card(AssessedItem item, ShownItem shown, boolean playable) {
     @Nullable String probability() {
       Double probability = item.probability();
       return probability == null ? null : Words.percent(probability, 1);
@@ -23,11 +30,24 @@ record ItemCards(List<AssessedItem> items) {
   }
 
   List<Card> cards() {
-    return items.stream().map(item -> new Card(item, new ShownItem(item.place()))).toList();
+    List<Card> cards = new ArrayList<>();
+    long sound = 0;
+    for (AssessedItem item : items) {
+      ShownItem shown = new ShownItem(item.place());
+      ShownClip clip = shown.clip();
+      sound += clip == null ? 0 : clip.wav().length();
+      cards.add(new Card(item, shown, sound <= MAX_SOUND_CHARACTERS));
+    }
+    return cards;
+  }
+
+  boolean hasMuteClips() {
+    return !cards().stream().allMatch(Card::playable);
   }
 
   boolean hasPictures() {
-    return cards().stream().anyMatch(card -> card.shown().png() != null);
+    return cards().stream()
+        .anyMatch(card -> card.shown().png() != null || card.shown().clip() != null);
   }
 
   boolean hasProbabilities() {

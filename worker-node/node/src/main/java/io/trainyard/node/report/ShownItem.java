@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An item as the user knows it: a picture, a recording or the cells of a row. */
+/** An item as the user knows it: a picture, a recording, a clip or the cells of a row. */
 record ShownItem(Place place) {
   record Cell(String column, String text) {}
 
@@ -27,6 +27,10 @@ record ShownItem(Place place) {
 
   @Nullable RecordingCurves recording() {
     return sample().map(ItemSample::recording).map(RecordingCurves::new).orElse(null);
+  }
+
+  @Nullable ShownClip clip() {
+    return sample().map(ItemSample::wav).map(ShownClip::new).orElse(null);
   }
 
   boolean hasCells() {

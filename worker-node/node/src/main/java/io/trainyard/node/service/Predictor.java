@@ -1,6 +1,7 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
@@ -34,6 +35,9 @@ public interface Predictor {
 
   /** The positions of the training pictures that are most like an item. */
   SimilarPictures nearest(String model, Item item);
+
+  /** A sound file as the model hears it. */
+  HeardClip clip(String model, byte[] file);
 
   /** What the model needs for a prediction. */
   ModelInputs inputs(String model);

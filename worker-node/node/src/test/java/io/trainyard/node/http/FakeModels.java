@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelList;
@@ -131,6 +132,11 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
   @Override
   public SimilarPictures withPictures(SimilarPictures positions) {
     return positions;
+  }
+
+  @Override
+  public HeardClip clip(String model, byte[] file) {
+    return backend.answer("clip " + model + " " + file.length, Route.MODEL_CLIP, HeardClip.class);
   }
 
   @Override

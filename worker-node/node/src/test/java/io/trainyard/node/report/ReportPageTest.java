@@ -7,10 +7,15 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
 import java.io.StringReader;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -160,6 +165,30 @@ class ReportPageTest {
             "test item 4");
     assertThat(all(page, "polyline").map(one -> one.getAttribute("points")))
         .containsExactly("0,44 480,4 ");
+  }
+
+  @Test
+  void drawsEveryClipAndContainsTheSoundOfAsManyAsKeepItSmall() throws Exception {
+    float[] samples = new float[SoundPreparation.MAX_SAMPLES];
+    samples[0] = -0.5f;
+    ItemSample clip = ItemSample.clip("dog", PlainWav.of(samples));
+    AssessedItem wrong =
+        new AssessedItem(new AssessedItem.Place("test", 3, clip), "dog", "cat", 0.9, List.of());
+    ReportContent full = plain.content(false);
+    ItemPage twelve = ItemPage.of(Collections.nCopies(12, wrong));
+    Assessment clips = full.assessment().withItems(twelve, ItemPage.of(List.of()), List.of());
+
+    Document page = parse(new ReportContent(full.run(), null, null, clips, List.of()));
+
+    assertThat(all(page, "path").map(one -> one.getAttribute("d")))
+        .filteredOn(bars -> bars.startsWith("M0 0v40M1 19v1"))
+        .hasSize(12);
+    assertThat(all(page, "audio").map(one -> one.getAttribute("src")))
+        .hasSize(4)
+        .containsOnly("data:audio/wav;base64," + clip.wav());
+    assertThat(text(page)).contains("only the first clips can be played");
+    assertThat(all(page, "meta").map(one -> one.getAttribute("content")))
+        .anyMatch(policy -> policy.contains("media-src data:;"));
   }
 
   @Test

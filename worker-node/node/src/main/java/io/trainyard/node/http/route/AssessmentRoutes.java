@@ -31,6 +31,13 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
         PictureUse.MAX_FILE_BYTES,
         TIMEOUT,
         this::similar);
+    handlers.onExecutorWithFile(
+        Route.MODEL_CLIP,
+        executors.predictions(),
+        Set.of("application/octet-stream"),
+        PictureUse.MAX_FILE_BYTES,
+        TIMEOUT,
+        request -> predictor.clip(request.pathParameter("model"), request.bytes()));
   }
 
   private SimilarPictures similar(RouteRequest request) {

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
@@ -121,6 +122,11 @@ public final class PredictionService implements Predictor {
     return new SimilarPictures(
         trained.datasetId(),
         new SimilarPictureFinder(manifest, embedding, testData).find(numbers, learned));
+  }
+
+  @Override
+  public HeardClip clip(String model, byte[] file) {
+    return preparerOf(open(model).provenance()).heard(file);
   }
 
   @Override

@@ -155,6 +155,18 @@ routes:
       - MODEL_TOO_LARGE
       - CASSANDRA_UNAVAILABLE
 
+  MODEL_CLIP:
+    summary: Show what a model hears of a sound file
+    description: >-
+      Takes a sound file of up to 10 MB, and returns the clip that a prediction would answer, as WAV.
+      Of a `longer` file, this is the loudest window.
+      {{> model-reference}}
+    request:
+      files:
+        application/octet-stream:
+          schema: {contentMediaType: application/octet-stream}
+    errors: [MODEL_NOT_FOUND, DATASET_NOT_FOUND, INVALID_ITEM, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
+
   MODEL_PREDICTIONS:
     summary: Predict for several items
     description: >-

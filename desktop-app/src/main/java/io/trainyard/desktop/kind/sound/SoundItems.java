@@ -1,0 +1,38 @@
+package io.trainyard.desktop.kind.sound;
+
+import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.kind.GivenFiles;
+import io.trainyard.desktop.kind.ItemInput;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.Questions;
+import io.trainyard.desktop.page.PageContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The clips that a model takes.
+ *
+ * @param samples how many of them it hears at once
+ */
+public record SoundItems(int samples) implements ModelItems {
+  @Override
+  public String hintKey() {
+    return "sound.takes";
+  }
+
+  @Override
+  public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
+    return new SoundInput(context, files, questions, samples, ClipPlayer.SYSTEM);
+  }
+
+  @Override
+  public GivenFiles recognise(List<Path> given) {
+    if (given.size() == 1) {
+      return new GivenFiles.Whole(given.get(0));
+    }
+    return given.stream().allMatch(Files::isRegularFile)
+        ? new GivenFiles.Items(given, false)
+        : new GivenFiles.Unfit();
+  }
+}

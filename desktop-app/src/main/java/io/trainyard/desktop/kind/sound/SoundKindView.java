@@ -1,0 +1,38 @@
+package io.trainyard.desktop.kind.sound;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.kind.KindView;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Clips of sound, which are shown as waveforms. */
+public final class SoundKindView implements KindView {
+  /** Such as "1.5 s". */
+  static String seconds(Translations texts, int samples) {
+    return texts.get("sound.seconds", (double) samples / SoundPreparation.RATE);
+  }
+
+  @Override
+  public String describeItem(
+      Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
+    return texts.get("sound.shape", seconds(texts, shape.get(0)));
+  }
+
+  @Override
+  public Optional<ItemDrawing> drawing(ItemSample item) {
+    String name = Objects.requireNonNullElse(item.file(), item.label());
+    return Optional.ofNullable(item.wav()).map(wav -> new SoundDrawing(wav, name));
+  }
+
+  @Override
+  public boolean suits(Encoder.Input input, DatasetView dataset) {
+    return input == Encoder.Input.SOUNDS;
+  }
+}

@@ -1,0 +1,102 @@
+package io.trainyard.desktop.kind.sound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class ClipViewTest {
+  private final FakeAudio audio = new FakeAudio();
+  private final ClipPlayer player = new ClipPlayer(audio);
+  private final Translations texts = new Translations(Language.ENGLISH);
+
+  @BeforeAll
+  static void toolkit() throws Exception {
+    WindowThread.start();
+  }
+
+  @Test
+  void playsOneClipAtATime() throws Exception {
+    ClipView dog = clip("dog", 8_000);
+    ClipView cat = clip("cat", 16_000);
+
+    assertThat(press(dog)).isEqualTo("Stop dog");
+    assertThat(press(cat)).isEqualTo("Stop cat");
+    assertThat(WindowThread.get(dog::getAccessibleText)).isEqualTo("Play dog, 0.5 s");
+
+    assertThat(letEnd()).isEqualTo("8000 stopped");
+    assertThat(letEnd()).isEqualTo("16000 to the end");
+    await().until(() -> WindowThread.get(cat::getAccessibleText).equals("Play cat, 1 s"));
+  }
+
+  @Test
+  void stopsAtTheSecondKeyAndWhenItsPageGoes() throws Exception {
+    ClipView dog = clip("dog", 8_000);
+    Scene scene = WindowThread.get(() -> new Scene(new HBox(dog)));
+
+    press(dog);
+    assertThat(press(dog)).isEqualTo("Play dog, 0.5 s");
+    assertThat(letEnd()).isEqualTo("8000 stopped");
+
+    press(dog);
+    WindowThread.get(
+        () -> {
+          scene.setRoot(new HBox());
+          return true;
+        });
+    assertThat(letEnd()).isEqualTo("8000 stopped");
+  }
+
+  @Test
+  void saysThatThereIsNoSpeaker() throws Exception {
+    audio.connected = false;
+    ClipView dog = clip("dog", 8_000);
+
+    press(dog);
+
+    await().until(() -> WindowThread.get(dog::getAccessibleText).endsWith("No speaker"));
+  }
+
+  @Test
+  void datasetsOfSoundsHaveClips() {
+    assertThat(KindViews.drawing(ItemSample.clip("dog", PlainWav.of(new float[1]))))
+        .containsInstanceOf(SoundDrawing.class);
+    assertThat(new SoundKindView().describeItem(texts, List.of(80_000), null, 0))
+        .isEqualTo("clips up to 5 s");
+  }
+
+  private ClipView clip(String name, int samples) throws Exception {
+    String wav = Base64.getEncoder().encodeToString(PlainWav.of(new float[samples]));
+    return WindowThread.get(() -> new ClipView(player, texts, wav, name));
+  }
+
+  /** Returns what a screen reader then says. */
+  private static String press(ClipView clip) throws Exception {
+    return WindowThread.get(
+        () -> {
+          clip.fireEvent(
+              new KeyEvent(
+                  KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
+          return clip.getAccessibleText();
+        });
+  }
+
+  private String letEnd() throws InterruptedException {
+    audio.endings.release();
+    return String.valueOf(audio.played.poll(1, TimeUnit.MINUTES));
+  }
+}
