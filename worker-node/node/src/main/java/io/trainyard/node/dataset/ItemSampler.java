@@ -3,10 +3,13 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.StoredItem;
 import io.trainyard.data.staging.ParsedDataset;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
@@ -25,14 +29,14 @@ public final class ItemSampler {
   static List<ItemSample> pick(ParsedDataset dataset) throws IOException {
     DataKind kind = DataKinds.of(dataset);
     IndexedItems items = dataset.training();
-    NumberLabel number = NumberLabel.of(dataset.preparation());
     InterleavedOrder order = new InterleavedOrder(items.items());
     List<ItemSample> samples = new ArrayList<>();
     for (long i = 0; i < Math.min(DataKind.MAX_SAMPLES, items.items()); i++) {
       long index = order.indexAt(i);
       ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
       items.read(index, bytes);
-      String label = labelText(dataset.balance().names(), number, items.labelValues(index)[0]);
+      String label =
+          labelText(dataset.balance().names(), dataset.preparation(), items.labelValues(index));
       StoredItem item = new StoredItem(items.itemShape(), bytes.flip(), List.of());
       samples.add(kind.sample(label, item, PICTURE_SIDE));
     }
@@ -59,13 +63,20 @@ public final class ItemSampler {
 
   static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest, int pictureSide)
       throws IOException {
-    String label =
-        labelText(
-            manifest.labels(), NumberLabel.of(manifest.preparation()), chunk.labelValue(index, 0));
+    double[] values =
+        IntStream.range(0, LabelCodec.of(manifest).values())
+            .mapToDouble(value -> chunk.labelValue(index, value))
+            .toArray();
+    String label = labelText(manifest.labels(), manifest.preparation(), values);
     return DataKinds.of(manifest).sample(label, StoredItem.of(chunk, index, manifest), pictureSide);
   }
 
-  private static String labelText(List<String> labels, @Nullable NumberLabel number, double label) {
-    return number == null ? labels.get((int) label) : number.textOf(label);
+  private static String labelText(
+      List<String> labels, @Nullable Preparation preparation, double[] label) {
+    if (TagLabel.of(preparation) != null) {
+      return TagLabel.textOf(labels, label);
+    }
+    NumberLabel number = NumberLabel.of(preparation);
+    return number == null ? labels.get((int) label[0]) : number.textOf(label[0]);
   }
 }
