@@ -52,7 +52,7 @@ class Cluster:
         self._rest.close()
 
     def train(
-        self, data: uploads.Data | None = None, *, progress: bool = True, **settings: Any
+        self, data: uploads.Given | None = None, *, progress: bool = True, **settings: Any
     ) -> Model:
         """Trains on a frame, a file, a folder, or the stored `dataset`, and returns the model.
 
@@ -70,12 +70,12 @@ class Cluster:
             warnings.warn(f"{failure.detail} A run with a weaker model follows.", stacklevel=2)
         return self._submit(model, request).wait(progress=progress)
 
-    def submit(self, data: uploads.Data | None = None, **settings: Any) -> Run:
+    def submit(self, data: uploads.Given | None = None, **settings: Any) -> Run:
         """Like `train`, but returns as soon as the run is in the queue."""
         return self._submit(*self._request(data, settings))
 
     def start_search(
-        self, data: uploads.Data | None = None, *, space: Mapping[str, str], **settings: Any
+        self, data: uploads.Given | None = None, *, space: Mapping[str, str], **settings: Any
     ) -> Search:
         """Submits a search, such as `space={"learning_rate": "0.001..0.03"}, runs=10`."""
         body: Json = {key: settings.pop(key) for key in ("runs", "minutes") if key in settings}
@@ -116,7 +116,7 @@ class Cluster:
             if len(page) < _PAGE:
                 return frames.of_records(records)
 
-    def _request(self, data: uploads.Data | None, settings: Json) -> tuple[str, Json]:
+    def _request(self, data: uploads.Given | None, settings: Json) -> tuple[str, Json]:
         given = {name: value for name, value in settings.items() if value is not None}
         reading = {name: given.pop(name) for name in uploads.OPTIONS if name in given}
         if data is not None:

@@ -12,6 +12,9 @@ class Estimate:
     label. `low` and `high` are the 95 % interval, and `baseline` is the score of always guessing
     the most frequent class or the median. `verdict` says it in the words of the command line, and
     is what `print` and a notebook show; masters up to version 0.2.0 send none.
+
+    For tags, `metric` is "f1": the micro F1, from 0 to 1. `recall` is the share of the true tags
+    that are found, and `precision` the share of the given tags that are right.
     """
 
     metric: str
@@ -23,6 +26,8 @@ class Estimate:
     rmse: float | None = None
     r2: float | None = None
     verdict: str | None = field(default=None, repr=False, compare=False)
+    precision: float | None = field(default=None, repr=False)
+    recall: float | None = field(default=None, repr=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
         printer.text(str(self))
@@ -36,6 +41,6 @@ class Estimate:
         return f"{self.metric} {value} ({low} to {high}); always guessing gives {baseline}"
 
     def _text(self, score: float) -> str:
-        if self.metric == "accuracy":
+        if self.metric in ("accuracy", "f1"):
             return f"{100 * score:.1f} %"
         return f"{score:,.0f}" if score >= 100 else f"{score:.3g}"

@@ -5,13 +5,27 @@ import math
 import re
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
+from typing import Any, Protocol, TypeVar, runtime_checkable
 
+import numpy as np
 import pandas as pd
 from pandas.api.types import is_float
 
 from .errors import TrainyardError
 from .rest import Json
+
+_T = TypeVar("_T")
+
+
+@runtime_checkable
+class Convertible(Protocol):
+    """A frame of Polars, or a table of PyArrow."""
+
+    def to_pandas(self) -> pd.DataFrame: ...
+
+
+def as_pandas(data: Convertible | _T) -> pd.DataFrame | _T:
+    return data.to_pandas() if isinstance(data, Convertible) else data
 
 
 def with_index(frame: pd.DataFrame, wanted: Iterable[object]) -> pd.DataFrame:
@@ -60,11 +74,21 @@ def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
         column = column.str.removesuffix(".000000")
     if column.dtype.kind == "m":
         column = column.dt.total_seconds()
-    if column.dtype == object or isinstance(column.dtype, pd.CategoricalDtype):
-        column = column.astype(object).map(lambda cell: _text(cell) if is_float(cell) else cell)
+    lists = isinstance(column.dtype, pd.ArrowDtype) and column.dtype.type is list
+    if column.dtype == object or lists or isinstance(column.dtype, pd.CategoricalDtype):
+        column = column.astype(object).map(_cell)
     elif column.dtype.kind == "f":
         column = column.astype(getattr(column.dtype, "numpy_dtype", column.dtype))
     return column
+
+
+def _cell(cell: Any) -> Any:
+    if isinstance(cell, set | frozenset):
+        cell = sorted(cell, key=str)
+    if isinstance(cell, list) or (isinstance(cell, np.ndarray) and cell.ndim == 1):
+        # NumPy would shorten a long array, and name the type of each of its values.
+        return str([item.item() if isinstance(item, np.generic) else item for item in cell])
+    return _text(cell) if is_float(cell) else cell
 
 
 def _text(number: Any) -> str:

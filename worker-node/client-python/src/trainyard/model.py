@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from . import predictions
+from . import frames, predictions
 from .estimate import Estimate
 from .rest import Json, Rest, path
 
@@ -50,6 +50,8 @@ class Model:
         """How good the model is on items that it has not learned."""
         assessment = self._assessment()
         given = assessment["estimate"] | {"verdict": assessment.get("verdict")}
+        if "tags" in given:
+            given |= given["tags"] | {"metric": "f1"}
         return Estimate(**{field.name: given.get(field.name) for field in fields(Estimate)})
 
     @property
@@ -57,16 +59,22 @@ class Model:
         """What limits the model and what would help, the most urgent first."""
         return [finding["text"] for finding in self._assessment().get("findings", [])]
 
+    @property
+    def classes(self) -> pd.DataFrame:
+        """Precision and recall of each class or tag, and the threshold of each tag."""
+        return frames.of_records(self._assessment().get("classes", []))
+
     def predict(
-        self, items: predictions.Items | None = None, *, strict: bool = False
+        self, items: predictions.Items | frames.Convertible | None = None, *, strict: bool = False
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
         A frame keeps its index and columns. With `strict`, a row with a missing or unknown cell
         gets no prediction; its `notes` say why. A forecast gives a new frame with its next
-        times: from the end of a newer history, or without items from its own.
+        times: from the end of a newer history, or without items from its own. Tags are joined by
+        "|", and each has a column such as `probability_red`.
         """
-        return predictions.predict(self._rest, self._route, items, strict)
+        return predictions.predict(self._rest, self._route, frames.as_pandas(items), strict)
 
     def label(self, label: str) -> None:
         """Gives the model a model label, such as "production", which any other model loses."""

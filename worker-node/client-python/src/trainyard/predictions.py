@@ -24,8 +24,9 @@ _PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
-    asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"])
     other = inputs.get("other", {})
+    tags = "tagLabel" in (inputs.get("preparation") or other)
+    asker = _Asker(rest, f"{route}/predictions", strict, inputs["labels"], tags)
     if other.get("type") == "forecast":
         return _forecast(asker, items, other)
     if items is None:
@@ -77,11 +78,14 @@ def _pictures(path: Path) -> list[Path]:
 
 
 class _Asker:
-    def __init__(self, rest: Rest, route: str, strict: bool, classes: list[str]) -> None:
+    def __init__(
+        self, rest: Rest, route: str, strict: bool, classes: list[str], tags: bool
+    ) -> None:
         self._rest = rest
         self._route = route
         self._query = {"remarks": True, "strict": strict}
         self._classes = classes
+        self._tags = [f"probability_{tag}" for tag in classes] if tags else []
 
     def frame(self, frame: pd.DataFrame) -> pd.DataFrame:
         # With its number, a row of gaps is no empty line, and each answer finds its row.
@@ -131,11 +135,16 @@ class _Asker:
         """The last columns, which the master has added, with the types that they stand for."""
         is_number = str(answered.columns[-3]).startswith("high")
         names = ["prediction", "low", "high"] if is_number else ["prediction", "probability"]
+        names = self._tags + names
         cells = answered.iloc[:, -len(names) - 2 :]
         cells = cells.set_axis([*names, "unfamiliar", "notes"], axis="columns")
-        numbers = names if is_number else names[1:]
+        numbers = [name for name in names if is_number or name != "prediction"]
         typed: Json = {name: pd.to_numeric(cells[name]).astype(float) for name in numbers}
-        if not is_number:
+        if self._tags:
+            # An empty text is an answer; the apostrophe is for spreadsheets.
+            joined = cells["prediction"].str.replace(r"^'(?=[-+=@])", "", regex=True)
+            typed["prediction"] = joined.where(typed["probability"].notna())
+        elif not is_number:
             typed["prediction"] = _as_classes(cells["prediction"], self._classes)
         typed["unfamiliar"] = cells["unfamiliar"].map({"yes": True, "no": False}).astype("boolean")
         return cells.assign(**typed)

@@ -18,6 +18,7 @@ from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest, camel_case, path
 
 Data = pd.DataFrame | str | os.PathLike[str]
+Given = Data | frames.Convertible
 
 _FEW_NUMBERS = 5
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
@@ -27,8 +28,9 @@ OPTIONS = (*_PLAIN, "columns", "decimal", "dates", "test", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 
 
-def add(rest: Rest, data: Data, name: str | None, options: Json) -> str:
+def add(rest: Rest, given: Given, name: str | None, options: Json) -> str:
     """Returns the name of the dataset. Without `name`, changed data gets the next free one."""
+    data: Data = frames.as_pandas(given)
     stem = str(options.get("label", "frame")) if isinstance(data, pd.DataFrame) else _stem(data)
     if isinstance(data, pd.DataFrame) and ("horizon" in options or _is_one_series(data)):
         data = frames.with_times(data)
@@ -69,7 +71,7 @@ def _stage(rest: Rest, data: Data, name: str, options: Json) -> Json:
     named = [options.get(key) for key in ("label", "group", "id_column", "time_column")]
     with tempfile.TemporaryDirectory() as scratch, ExitStack() as opened:
         files: Json = {}
-        for role, given in (("train", data), ("test", options.get("test"))):
+        for role, given in (("train", data), ("test", frames.as_pandas(options.get("test")))):
             if given is not None:
                 file = as_file(given, Path(scratch) / role, [*named, *options.get("columns", ())])
                 part = camel_case(f"test_{next(iter(files))}") if files else _part(file)
