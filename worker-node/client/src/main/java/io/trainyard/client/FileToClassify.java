@@ -5,6 +5,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.SoundNames;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,10 @@ public record FileToClassify(Path path, Kind kind) {
         && FileTypeDetection.hasParquetParts(filesIn(path).stream().map(Path::toString).toList());
   }
 
-  /** Whether the files need {@link #ofRecordings} if the model is one of recordings. Blocking. */
+  /**
+   * Whether the files need {@link #ofRecordings} if the model is one of recordings or sounds.
+   * Blocking.
+   */
   public static boolean mayHaveRecordings(List<Path> given) {
     return given.stream()
         .filter(Files::isReadable)
@@ -65,12 +69,21 @@ public record FileToClassify(Path path, Kind kind) {
                 Files.isDirectory(path)
                     ? filesIn(path).stream()
                         .anyMatch(
-                            file -> isZip(file) || FileTypeDetection.hasTableName(file.toString()))
-                    : isZip(path));
+                            file ->
+                                isZip(file)
+                                    || isSound(file)
+                                    || FileTypeDetection.hasTableName(file.toString()))
+                    : isZip(path) || isSound(path));
   }
 
-  /** For a model of recordings, a folder or a zip file is sent as a whole, like a table. */
+  /**
+   * For a model of recordings or sounds, a folder or a zip file is sent as a whole, like a table.
+   * So is a sound file that is given alone, whose windows then get an answer each.
+   */
   public static List<FileToClassify> ofRecordings(List<Path> given) {
+    if (given.size() == 1 && Files.isReadable(given.get(0)) && isSound(given.get(0))) {
+      return List.of(new FileToClassify(given.get(0), Kind.TABLE));
+    }
     return given.stream()
         .flatMap(
             path ->
@@ -78,6 +91,10 @@ public record FileToClassify(Path path, Kind kind) {
                     ? Stream.of(new FileToClassify(path, Kind.TABLE))
                     : of(List.of(path)).stream())
         .toList();
+  }
+
+  private static boolean isSound(Path file) {
+    return SoundNames.matches(file.toString());
   }
 
   private static boolean isZip(Path file) {
