@@ -12,7 +12,7 @@ public sealed interface GivenFiles {
   /**
    * Files with one item each.
    *
-   * @param thumbnails whether the files can be shown as images
+   * @param thumbnails whether the input card can show the files, as it does after a click
    */
   record Items(List<Path> files, boolean thumbnails) implements GivenFiles {}
 

@@ -32,7 +32,7 @@ public record SoundItems(int samples) implements ModelItems {
       return new GivenFiles.Whole(given.get(0));
     }
     return given.stream().allMatch(Files::isRegularFile)
-        ? new GivenFiles.Items(given, false)
+        ? new GivenFiles.Items(given, true)
         : new GivenFiles.Unfit();
   }
 }

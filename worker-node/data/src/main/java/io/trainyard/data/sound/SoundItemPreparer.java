@@ -8,8 +8,12 @@ import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.internal.sound.SoundNames;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.contract.model.PictureUse.Fit;
+import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.UntrustedZipFile;
@@ -31,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -111,6 +116,18 @@ final class SoundItemPreparer implements ItemPreparer {
       own.add(ImportNote.LOUDEST_WINDOW.sentence(seconds(used.from()), seconds(used.to())));
     }
     return item(used, own);
+  }
+
+  @Override
+  public HeardClip heard(byte[] file) {
+    PreparedItem item = prepare(new Item.Picture(file, Invert.AUTO, Fit.AUTO));
+    float[] samples = item.content().numbers();
+    byte[] wav = PlainWav.of(Arrays.copyOf(samples, SoundPreparation.length(samples)));
+    boolean longer =
+        item.notes().stream()
+            .flatMap(note -> ImportNote.find(note).stream())
+            .anyMatch(found -> found.note() == ImportNote.LOUDEST_WINDOW);
+    return new HeardClip(Base64.getEncoder().encodeToString(wav), longer, item.notes());
   }
 
   private void addSamples(Item.Values item, WindowStream windows) throws IOException {

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.kind.Item;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,15 @@ class SoundItemPreparerTest {
 
     assertThat(item.content().numbers()).isEqualTo(Arrays.copyOfRange(samples, 24_000, 40_000));
     assertThat(item.notes()).containsExactly(ImportNote.LOUDEST_WINDOW.sentence("1.5", "2.5"));
+  }
+
+  @Test
+  void returnsWhatItHearsAndWhetherThereIsMore() {
+    byte[] clip = PlainWav.of(Tones.of(440, 0.5));
+
+    assertThat(preparer.heard(clip))
+        .isEqualTo(new HeardClip(Base64.getEncoder().encodeToString(clip), false, List.of()));
+    assertThat(preparer.heard(PlainWav.of(Tones.of(440, 2))).longer()).isTrue();
   }
 
   @Test

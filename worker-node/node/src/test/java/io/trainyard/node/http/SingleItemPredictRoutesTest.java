@@ -61,6 +61,16 @@ class SingleItemPredictRoutesTest {
   }
 
   @Test
+  void aSoundFileMayBeLargerThanJson() throws Exception {
+    node.send(
+        node.request("/api/v1/models/production/clip")
+            .header("Content-Type", "application/octet-stream")
+            .POST(BodyPublishers.ofByteArray(new byte[2_000_000])));
+
+    assertThat(node.receivedRequests()).containsExactly("clip production 2000000");
+  }
+
+  @Test
   void rowsAndValuesOfTablesKeepTheirTypes() throws Exception {
     node.post(
         PATH,
