@@ -54,7 +54,8 @@ class SoundIT {
     String trained = succeed("train", clips.toString(), "--name", "noises-whisper").out();
     succeed("predict", "noises-whisper", longer.toString(), "-o", answers.toString());
 
-    assertThat(trained).contains("Chose the pretrained encoder whisper-tiny", "Expect");
+    assertThat(trained)
+        .contains("up to 1 s of sound", "Chose the pretrained encoder whisper-tiny", "Expect");
     assertThat(Files.readAllLines(answers).stream().skip(1))
         .satisfiesExactly(
             row -> assertThat(row).startsWith("long.wav,0,1,hiss,"),

@@ -69,7 +69,7 @@ public final class DatasetShowCommand extends ClusterCommand {
     String item =
         texts && view.learnedColumns() == null
             ? "text"
-            : DatasetText.item(view.itemShape(), view.learnedColumns());
+            : DatasetText.item(view.kind(), view.itemShape(), view.learnedColumns());
     line(
         "items",
         QuantityFormat.count(view.items())

@@ -51,9 +51,12 @@ public final class DatasetText {
    *
    * @param columns those of a table that are learned from. One can give thousands of numbers
    */
-  static String item(List<Integer> shape, @Nullable Integer columns) {
+  static String item(String kind, List<Integer> shape, @Nullable Integer columns) {
+    String numbers = shape.stream().map(String::valueOf).collect(Collectors.joining(" x "));
     return columns == null
-        ? shape.stream().map(String::valueOf).collect(Collectors.joining(" x ")) + " numbers"
+        ? DatasetKind.named(kind)
+            .flatMap(known -> known.describeItem(shape))
+            .orElse(numbers + " numbers")
         : QuantityFormat.count(columns, "column") + " to learn from";
   }
 

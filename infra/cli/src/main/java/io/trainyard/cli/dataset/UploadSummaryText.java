@@ -79,7 +79,8 @@ final class UploadSummaryText {
                 () ->
                     count
                         + ", each with "
-                        + DatasetText.item(preview.itemShape(), preview.learnedColumns()));
+                        + DatasetText.item(
+                            preview.kind(), preview.itemShape(), preview.learnedColumns()));
     add("items", items);
     add("test", test());
   }

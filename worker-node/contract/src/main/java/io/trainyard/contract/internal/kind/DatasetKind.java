@@ -2,6 +2,10 @@ package io.trainyard.contract.internal.kind;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SoundPreparation;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +55,16 @@ public enum DatasetKind {
    */
   public boolean makesExamples() {
     return this == FORECAST;
+  }
+
+  /** What an item holds, in English, if the count of its numbers would mislead. */
+  public Optional<String> describeItem(List<Integer> shape) {
+    BigDecimal samples = BigDecimal.valueOf(shape.get(0));
+    BigDecimal seconds =
+        samples.divide(BigDecimal.valueOf(SoundPreparation.RATE), new MathContext(2));
+    return this == SOUND
+        ? Optional.of("up to " + seconds.stripTrailingZeros().toPlainString() + " s of sound")
+        : Optional.empty();
   }
 
   /** Empty if the shape of an item says enough. */
