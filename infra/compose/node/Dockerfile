@@ -28,8 +28,8 @@ RUN javac -proc:none -d /login -cp '/cassandra/*:/app/lib/*' infra/services/cass
     jar --create --file /app/lib/cassandra-login.jar -C /login .
 
 FROM ${JRE_IMAGE}
-# The maths library needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures.
-RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples && rm -rf /var/lib/apt/lists/* && \
+# The maths library needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures, and FFmpeg M4A and Opus.
+RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples ffmpeg && rm -rf /var/lib/apt/lists/* && \
     groupadd --gid 10001 trainyard && \
     useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/trainyard --shell /usr/sbin/nologin trainyard && \
     mkdir -p /var/lib/trainyard /var/lib/trainyard-threads /opt/trainyard/natives /run/trainyard && \

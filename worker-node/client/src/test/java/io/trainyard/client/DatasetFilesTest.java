@@ -150,6 +150,15 @@ class DatasetFilesTest {
     assertThatThrownBy(() -> DatasetFiles.of("a", given, null)).hasMessageContaining(remedy);
   }
 
+  @Test
+  void sendsClipsWithTheirTablesAsAnArchiveAndExplainsASingleClip() throws IOException {
+    Path zip = zip("clips.zip", "train.csv", "test.csv", "audio/1.wav", "audio/2.wav");
+    Path clip = file("bark.mp3");
+
+    assertThat(DatasetFiles.of("a", zip, null).content()).isInstanceOf(Content.Pictures.class);
+    assertThatThrownBy(() -> DatasetFiles.of("a", clip, null)).hasMessageContaining("of clips");
+  }
+
   private Path zip(String name, String... entries) throws IOException {
     Path file = folder.resolve(name);
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {

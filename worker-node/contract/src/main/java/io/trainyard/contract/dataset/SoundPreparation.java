@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param samples of an item
  * @param numberLabel set if the label is a number
+ * @param tagLabel set if the label is tags
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record SoundPreparation(int samples, @Nullable NumberLabel numberLabel)
+public record SoundPreparation(
+    int samples, @Nullable NumberLabel numberLabel, @Nullable TagLabel tagLabel)
     implements Preparation {
   public static final int RATE = 16_000;
 
@@ -27,6 +29,11 @@ public record SoundPreparation(int samples, @Nullable NumberLabel numberLabel)
     if (samples < MIN_SAMPLES || samples > MAX_SAMPLES) {
       throw new IllegalArgumentException("clips of " + samples + " samples are impossible");
     }
+  }
+
+  /** Creates one without tags. */
+  public SoundPreparation(int samples, @Nullable NumberLabel numberLabel) {
+    this(samples, numberLabel, null);
   }
 
   public List<Integer> itemShape() {

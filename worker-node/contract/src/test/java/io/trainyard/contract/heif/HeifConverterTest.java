@@ -98,4 +98,10 @@ class HeifConverterTest {
     Path program = Files.writeString(bin.resolve(name), "#!/bin/sh\n" + script + "\n");
     assertThat(program.toFile().setExecutable(true)).isTrue();
   }
+
+  @ParameterizedTest
+  @CsvSource({"Linux, ID=debian, sudo apt install ffmpeg", "Mac OS X, '', brew install ffmpeg"})
+  void namesTheCommandThatInstallsFfmpeg(String system, String release, String command) {
+    assertThat(InstallCommand.ofFfmpeg(system, release)).isEqualTo(command);
+  }
 }

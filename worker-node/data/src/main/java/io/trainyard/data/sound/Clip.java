@@ -6,7 +6,7 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 /**
  * A decoded file of a dataset.
  *
- * @param label its class, or the text of its number
+ * @param label its class, its joined tags, or the text of its number
  * @param peak the size of its largest sample
  */
 record Clip(ArchivePath path, DestinationSplit split, String label, int samples, float peak) {}

@@ -1,6 +1,7 @@
 package io.trainyard.data.sound;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SoundPreparation;
@@ -18,6 +19,7 @@ import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.table.NumberedItems;
 import io.trainyard.data.table.StagedNumberLabels;
+import io.trainyard.data.tags.StagedTags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class ClipStaging {
   private final UploadOptions options;
   private final List<Clip> clips;
   private final Optional<String> numberName;
+  private final Optional<StagedTags> tags;
   private final int length;
   private final int itemBytes;
   private final long cut;
@@ -48,6 +51,7 @@ final class ClipStaging {
     this.options = options;
     clips = decoded.clips();
     numberName = decoded.numberName();
+    tags = decoded.tagLabel().map(label -> new StagedTags(label, options.mergesClasses()));
     int samples = ClipWindows.choose(clips.stream().mapToInt(Clip::samples));
     length = samples;
     itemBytes = length * Float.BYTES + (numberName.isPresent() ? Double.BYTES : 0);
@@ -85,22 +89,31 @@ final class ClipStaging {
     List<String> times =
         List.of(ClipWindows.seconds(from), ClipWindows.seconds(from + piece.length));
     ItemOrigin origin = new ItemOrigin(clip.path().whole(), 0, cut > 0 ? times : List.of());
-    staging.add(clip.split(), numberName.orElse(clip.label()), item.array(), origin);
+    String label = tags.map(all -> all.add(clip.split(), clip.label())).orElse(clip.label());
+    staging.add(clip.split(), numberName.orElse(label), item.array(), origin);
   }
 
   ParsedDataset toDataset() throws IOException {
     for (int clip = 0; clip < clips.size(); clip++) {
       stage(clip);
     }
-    boolean numbers = numberName.isPresent();
-    List<String> warnings = new ArrayList<>(DatasetCheck.check(staging, decoded.faults(), numbers));
-    ClipGroups groups = new ClipGroups(clips, !numbers, options);
-    // The folders of speakers are not meant as classes.
-    decoded.notes().stream()
-        .filter(note -> !groups.hasSpeakers() || ImportNote.DEEPER_FOLDERS.in(note).isEmpty())
-        .forEach(warnings::add);
+    boolean classes = decoded.labelKind() == LabelKind.CLASSES;
+    List<String> warnings =
+        new ArrayList<>(DatasetCheck.check(staging, decoded.faults(), !classes));
+    ClipGroups groups = new ClipGroups(clips, classes, options);
+    for (String note : decoded.notes()) {
+      Optional<ImportNote.Found> deeper =
+          ImportNote.find(note).filter(found -> found.note() == ImportNote.DEEPER_FOLDERS);
+      if (deeper.isEmpty()) {
+        warnings.add(note);
+      } else if (!groups.hasSpeakers()) {
+        // The folders of speakers are not meant as classes, and other ones hold no pictures.
+        warnings.add(ImportNote.DEEPER_CLIPS.sentence(deeper.get().values().toArray()));
+      }
+    }
     warnings.addAll(notes());
-    SplitChoice choice = new SplitChoice(staging.pool(itemBytes, numbers), staging.holdOut());
+    SplitChoice choice =
+        new SplitChoice(staging.pool(itemBytes, numberName.isPresent()), staging.holdOut());
     Arrangement arrangement =
         groups.arrange(staging, choice, pieces, cut > 0 ? List.of("from", "to") : List.of());
     StagedItems training = staging.trainingItems(itemBytes);
@@ -112,22 +125,24 @@ final class ClipStaging {
       number = StagedNumberLabels.fit(name, training, arrangement.splits(), validation, test);
       warnings.addAll(StagedNumberLabels.warnings(name, number));
     }
-    return new ParsedDataset(
-        DatasetKind.SOUND.key(),
-        items(training),
-        validation.map(this::items),
-        test.map(this::items),
-        choice.previewBalance(arrangement.splits()),
-        List.of(),
-        List.of(),
-        List.of(),
-        decoded.faults().count(),
-        decoded.faults().first(),
-        warnings,
-        new SoundPreparation(length, number),
-        List.of(),
-        arrangement,
-        staging::close);
+    ParsedDataset dataset =
+        new ParsedDataset(
+            DatasetKind.SOUND.key(),
+            items(training),
+            validation.map(this::items),
+            test.map(this::items),
+            choice.previewBalance(arrangement.splits()),
+            List.of(),
+            List.of(),
+            List.of(),
+            decoded.faults().count(),
+            decoded.faults().first(),
+            warnings,
+            new SoundPreparation(length, number, decoded.tagLabel().orElse(null)),
+            List.of(),
+            arrangement,
+            staging::close);
+    return tags.map(all -> all.applyTo(dataset)).orElse(dataset);
   }
 
   private IndexedItems items(StagedItems staged) {

@@ -20,12 +20,19 @@ final class ClipWindows {
 
   private ClipWindows() {}
 
-  /** The samples of an item: enough for all clips but those that are twice as long as most. */
+  /**
+   * The samples of an item: enough for all clips but the longest in a hundred, and those twice as
+   * long as most.
+   */
   static int choose(IntStream lengths) {
     int[] sorted = lengths.sorted().toArray();
     int usual = sorted[(int) (USUAL_SHARE * (sorted.length - 1))];
     int room = Math.max(usual, Math.min(MAX_SAMPLES, 2 * usual));
-    int longest = Arrays.stream(sorted).filter(length -> length <= room).max().orElseThrow();
+    int longest =
+        Arrays.stream(sorted, 0, sorted.length - sorted.length / 100)
+            .filter(length -> length <= room)
+            .max()
+            .orElseThrow();
     return Math.min(MAX_SAMPLES, (longest + MIN_SAMPLES - 1) / MIN_SAMPLES * MIN_SAMPLES);
   }
 

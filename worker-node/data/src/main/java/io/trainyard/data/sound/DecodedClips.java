@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
@@ -47,6 +48,7 @@ final class DecodedClips implements Closeable {
   private final DatasetFaults faults = new DatasetFaults();
   private final List<String> notes = new ArrayList<>();
   private Optional<String> numberName = Optional.empty();
+  private Optional<TagLabel> tagLabel = Optional.empty();
 
   /** One thread fills it. */
   private final class Decoding {
@@ -155,7 +157,8 @@ final class DecodedClips implements Closeable {
                       : Optional.of(added.get(i).run()))
           .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
       numberName = test ? numberName : archive.numberName();
-      return label.with(numberName.isPresent() ? LabelKind.NUMBER : LabelKind.CLASSES);
+      tagLabel = test ? tagLabel : archive.tagLabel();
+      return label.with(labelKind());
     }
   }
 
@@ -188,6 +191,16 @@ final class DecodedClips implements Closeable {
   /** What the label is called if it is a number. */
   Optional<String> numberName() {
     return numberName;
+  }
+
+  Optional<TagLabel> tagLabel() {
+    return tagLabel;
+  }
+
+  LabelKind labelKind() {
+    return tagLabel.isPresent()
+        ? LabelKind.TAGS
+        : numberName.isPresent() ? LabelKind.NUMBER : LabelKind.CLASSES;
   }
 
   DatasetFaults faults() {

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.Split;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,7 @@ class SoundArchiveReaderTest {
     try (ParsedDataset read = files.read()) {
       assertThat(read.preparation()).isEqualTo(new SoundPreparation(12_800, null));
       assertThat(read.balance().names()).containsExactly("cat", "dog");
+      assertThat(read.warnings()).contains(ImportNote.FILES_NO_CLIPS.sentence(2, "README.txt"));
       ByteBuffer item = ByteBuffer.allocate(read.training().itemBytes());
       read.training().read(20, item);
       float[] samples = new float[12_800];
@@ -141,7 +144,7 @@ class SoundArchiveReaderTest {
         files.file("labels.csv", ("file,size\n" + rows).getBytes(UTF_8)).read()) {
       assertThat(NumberLabel.of(read.preparation())).isNotNull();
       assertThat(read.training().labelValues(3)).containsExactly(3.5);
-      assertThat(read.warnings()).anyMatch(note -> note.contains("audio/30.wav"));
+      assertThat(read.warnings()).contains(ImportNote.CLIP_WITHOUT_CLASS.sentence("audio/30.wav"));
     }
   }
 
@@ -182,5 +185,39 @@ class SoundArchiveReaderTest {
       assertThat(read.preparation()).isNotInstanceOf(SoundPreparation.class);
       assertThat(read.items()).isEqualTo(10);
     }
+  }
+
+  @Test
+  void takesTagsFromATable() throws IOException {
+    String rows =
+        IntStream.range(0, 12)
+            .mapToObj(i -> i + ".wav," + List.of("rain|wind", "wind", "").get(i % 3))
+            .collect(Collectors.joining("\n"));
+    ClipFolder files = new ClipFolder(folder).clips(12, 0.1, i -> i + ".wav");
+    files.file("labels.csv", ("file,heard\n" + rows).getBytes(UTF_8));
+
+    try (ParsedDataset read = files.read(UploadOptions.of(Map.of("predict", "tags")), 1 << 20)) {
+      assertThat(TagLabel.of(read.preparation())).isNotNull();
+      assertThat(read.balance().names()).containsExactly("rain", "wind");
+      assertThat(read.training().labelValues(1)).containsExactly(0, 1);
+    }
+  }
+
+  @Test
+  void separatesSpeakersOnRequest() throws IOException {
+    ClipFolder files =
+        new ClipFolder(folder)
+            .clips(24, 0.1, i -> i / 12 + "/" + PERSONS.get(i % 4) + "/" + i + ".wav");
+
+    try (ParsedDataset read = files.read(UploadOptions.of(Map.of("group", "none")), 1 << 20)) {
+      assertThat(read.arrangement().groups()).isEmpty();
+      assertThat(read.warnings()).containsExactly(ImportNote.DEEPER_CLIPS.sentence("0/ann", 2));
+    }
+  }
+
+  @Test
+  void oneLongerClipInAHundredDoesNotWidenTheWindow() {
+    assertThat(ClipWindows.choose(IntStream.range(0, 100).map(i -> i == 0 ? 112_000 : 80_000)))
+        .isEqualTo(80_000);
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -109,6 +110,9 @@ class SoundFileTest {
         int reach = random.nextBoolean() ? Math.min(100, file.length) : file.length;
         file[random.nextInt(reach)] = (byte) random.nextInt();
       }
+      if (ending.equals("ogg")) {
+        mendChecksums(file);
+      }
       String name = "seed " + seed;
       try {
         SoundFile.read(
@@ -121,6 +125,24 @@ class SoundFileTest {
       }
     }
     assertThat(refused).isBetween(1, seeds - 1);
+  }
+
+  /** Ogg's checksums would keep all damage from the decoder. */
+  private static void mendChecksums(byte[] file) {
+    String text = new String(file, ISO_8859_1);
+    for (int page = text.indexOf("OggS"); page >= 0 && page + 26 < file.length; ) {
+      int next = text.indexOf("OggS", page + 1);
+      ByteBuffer header = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN).putInt(page + 22, 0);
+      int sum = 0;
+      for (int i = page; i < (next < 0 ? file.length : next); i++) {
+        sum ^= file[i] << 24;
+        for (int bit = 0; bit < 8; bit++) {
+          sum = sum < 0 ? (sum << 1) ^ 0x04C11DB7 : sum << 1;
+        }
+      }
+      header.putInt(page + 22, sum);
+      page = next;
+    }
   }
 
   private static boolean inRange(float[] piece) {

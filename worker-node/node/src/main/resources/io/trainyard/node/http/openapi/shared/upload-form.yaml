@@ -21,6 +21,7 @@ multipart/form-data:
         description: >-
           A zip file of pictures: in one folder for each class, or with a table or file names that
           give the classes or numbers. Or a zip file of .txt files, in one folder for each class.
+          Or a zip file of sound files, arranged like pictures.
       testPictures:
         type: string
         contentMediaType: application/octet-stream
@@ -126,7 +127,7 @@ multipart/form-data:
         type: string
         description: >-
           For a table: the column whose equal cells keep rows in one split, by name or by number
-          from 1, or `none`. Repeated ids are detected.
+          from 1, or `none`. Repeated ids are detected. For sounds: `none` separates the clips of a speaker.
       split:
         type: string
         description: >-
