@@ -50,6 +50,8 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               train("cnn --epochs 2"),
               succeeded("CNN", 2)),
           new KindOfRun(
+              "tags as the label", TinyDataset.TAGS, train("--epochs 3"), succeeded("MLP", 3)),
+          new KindOfRun(
               "hashed texts", TinyDataset.TEXTS, train("mlp --epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(
               WITH_ENCODER, PICTURES, train("--encoder resnet18 --epochs 2"), succeeded("MLP", 2)),

@@ -34,6 +34,10 @@ record TinyDataset(String name, Content content, List<String> options) {
   static final TinyDataset PRICES =
       new TinyDataset("tiny-prices", TinyDataset::writePrices, List.of("--label", "price"));
 
+  static final TinyDataset TAGS =
+      new TinyDataset(
+          "tiny-tags", TinyDataset::writeTags, List.of("--label", "tags", "--predict", "tags"));
+
   /** The same pictures, and a table with the length of each bar. */
   static final TinyDataset LENGTHS =
       new TinyDataset(
@@ -138,5 +142,17 @@ record TinyDataset(String name, Content content, List<String> options) {
     pen.dispose();
     ImageIO.write(image, "png", file.toFile());
     return file;
+  }
+
+  /** Some rows have no tag. */
+  private static Path writeTags(Path folder) throws IOException {
+    StringBuilder table = new StringBuilder("size,age,tags\n");
+    for (int row = 0; row < 200; row++) {
+      int size = row * 37 % 101;
+      int age = row * 53 % 89;
+      String tags = (size > 50 ? "big|" : "") + (age > 40 ? "old|" : "");
+      table.append(size + "," + age + "," + tags.replaceAll("\\|$", "") + "\n");
+    }
+    return Files.writeString(folder.resolve("tags.csv"), table);
   }
 }

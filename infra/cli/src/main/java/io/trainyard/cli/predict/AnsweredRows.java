@@ -5,7 +5,9 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,7 +70,13 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
     boolean number = NumberLabel.of(preparation) != null;
     int end = columns.size() - REMARK_COLUMNS;
     int own = end - (number ? PredictedNumber.COLUMNS.size() : ANSWER_COLUMNS);
-    List<Integer> shown = shownColumns(preparation, columns.subList(0, own));
+    int given = own;
+    while (TagLabel.of(preparation) != null
+        && given > 1
+        && columns.get(given - 1).startsWith(PredictedTags.COLUMN_PREFIX)) {
+      given--;
+    }
+    List<Integer> shown = shownColumns(preparation, columns.subList(0, given));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
     // Times differ in their last digits, which a shortened column would lose.
     Set<String> whole = preparation == null ? Set.of() : preparation.timeColumns();

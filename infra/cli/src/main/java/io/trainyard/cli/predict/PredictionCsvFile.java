@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.Remarks;
 import java.io.IOException;
@@ -59,6 +60,13 @@ final class PredictionCsvFile implements PredictionView {
     if (number != null) {
       answers = PredictedNumber.COLUMNS;
       return number.cells();
+    }
+    PredictedTags tags = prediction.tags();
+    if (tags != null) {
+      answers =
+          PredictedTags.columns(
+              PredictedTags.inOrder(prediction.classes()).map(ClassProbability::label));
+      return tags.cells(prediction.classes());
     }
     ClassProbability best = prediction.classes().get(0);
     return List.of(best.label(), best.shortText());

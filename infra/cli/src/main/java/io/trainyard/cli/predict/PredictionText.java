@@ -4,6 +4,7 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -43,15 +44,20 @@ final class PredictionText implements PredictionView {
 
   private String answer(Prediction prediction) {
     PredictedNumber number = prediction.number();
+    PredictedTags tags = prediction.tags();
     String answer =
         number != null
             ? "%s (%s to %s)".formatted(number.cells().toArray())
             : prediction.classes().stream()
-                .limit(top)
+                .limit(tags == null ? top : Math.max(top, tags.given().size()))
                 .map(
                     one ->
                         Words.safe(one.label()) + " " + QuantityFormat.percent(one.probability()))
                 .collect(Collectors.joining(", "));
+    if (tags != null) {
+      answer =
+          (tags.given().isEmpty() ? "no tags" : Words.safe(tags.text())) + "  (" + answer + ")";
+    }
     return answer
         + commandOutput
             .style()

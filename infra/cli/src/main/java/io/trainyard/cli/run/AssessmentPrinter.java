@@ -125,8 +125,12 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     } else {
       List<ClassFigures> weakest = weakest(classes);
       table(
-          "%s, the %s of %s classes with the lowest recall:"
-              .formatted(basis, weakest.size(), classes.size()),
+          "%s, the %s of %s %s with the lowest recall:"
+              .formatted(
+                  basis,
+                  weakest.size(),
+                  classes.size(),
+                  estimate.tags() == null ? "classes" : "tags"),
           weakest);
     }
     if (estimate.beatsBaseline()) {
@@ -145,16 +149,27 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   private void table(String title, List<ClassFigures> classes) {
     long largest = classes.stream().mapToLong(ClassFigures::items).max().orElse(0);
-    Table table = new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
+    boolean tags = classes.stream().anyMatch(one -> one.threshold() != null);
+    Table table =
+        tags
+            ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">SURENESS", ">THRESHOLD")
+            : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
     for (ClassFigures one : classes) {
-      table.row(
-          one.name(),
-          QuantityFormat.count(one.items()),
-          percent(one.precision(), largest),
-          percent(one.recall(), largest));
+      List<String> cells =
+          List.of(
+              one.name(),
+              QuantityFormat.count(one.items()),
+              percent(one.precision(), largest),
+              percent(one.recall(), largest),
+              percent(one.sureness(), largest),
+              percent(one.threshold(), 100));
+      table.row(cells.subList(0, tags ? cells.size() : 4).toArray(String[]::new));
     }
     sentence(title);
     table.fitted(WIDTH, "...").lines(output.style()).forEach(output::print);
+    if (tags) {
+      sentence("Sureness is the mean probability of a given tag; it should be near the precision.");
+    }
   }
 
   private static String percent(@Nullable Double share, long items) {

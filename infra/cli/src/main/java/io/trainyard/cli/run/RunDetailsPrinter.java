@@ -153,7 +153,7 @@ final class RunDetailsPrinter {
             .formatted(
                 QuantityFormat.count(saved.iteration()),
                 saved.epoch(),
-                score == null ? "" : ", validation " + ScoreText.named(score),
+                score == null ? "" : ", validation " + ScoreText.named(score.as(run.scoreMetric())),
                 QuantityFormat.bytes(saved.bytes()),
                 saved.blobId()));
   }

@@ -123,7 +123,7 @@ final class RunTable {
       Estimate estimate = result.estimate();
       return estimate == null
           ? ScoreText.withUnit(result.testScore())
-          : ScoreText.rounded(estimate) + " " + estimate.score().metric().word();
+          : ScoreText.rounded(estimate) + " " + ScoreText.name(estimate.score().metric());
     }
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {

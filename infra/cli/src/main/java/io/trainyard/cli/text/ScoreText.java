@@ -28,14 +28,18 @@ public final class ScoreText {
     };
   }
 
+  public static String name(ScoreMetric metric) {
+    return metric == ScoreMetric.F1 ? metric.name() : metric.word();
+  }
+
   /** {@code accuracy 98.71 %}. */
   public static String named(Score score) {
-    return score.metric().word() + " " + value(score);
+    return name(score.metric()) + " " + value(score);
   }
 
   /** {@code 98.71 % accuracy}. */
   public static String withUnit(Score score) {
-    return value(score) + " " + score.metric().word();
+    return value(score) + " " + name(score.metric());
   }
 
   /** {@code 91 %} or {@code 12,400}: no more digits than the estimate supports. */

@@ -23,6 +23,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.Optional;
@@ -51,6 +52,7 @@ final class TrainingTextView implements TrainingView {
   private int shownWorkers;
   private int folds = 1;
   private boolean trees;
+  private ScoreMetric metric = ScoreMetric.ACCURACY;
 
   TrainingTextView(
       TerminalOutput commandOutput,
@@ -73,6 +75,7 @@ final class TrainingTextView implements TrainingView {
     }
     polled = Encoder.of(run.hyperparameters()).isPresent();
     folds = run.hyperparameters().folds();
+    metric = run.scoreMetric();
     trees = run.hyperparameters().trees();
     Lineage parent = run.parent();
     line(
@@ -191,7 +194,7 @@ final class TrainingTextView implements TrainingView {
                 epoch.epoch(),
                 epoch.epochs(),
                 QuantityFormat.loss(epoch.trainLoss()),
-                score == null ? "" : ", validation " + ScoreText.named(score),
+                score == null ? "" : ", validation " + ScoreText.named(score.as(metric)),
                 QuantityFormat.rate(epoch.imagesPerSecond()),
                 QuantityFormat.seconds(epoch.seconds())));
     if (trees && epoch.epoch() == epoch.epochs()) {

@@ -195,6 +195,8 @@ public enum ReasonCode {
   SETTING_NEEDS_PICTURES,
   /** The hyperparameter concerns classes, and the label is a number (its key). */
   SETTING_NEEDS_CLASSES,
+  /** The label is tags (key). */
+  SETTING_NOT_WITH_TAGS,
   /** A search varies the hyperparameter, but has fewer than two values for it (its key). */
   SETTING_NEEDS_VALUES,
   /** A search has a range for a hyperparameter that needs single values (its key). */

@@ -46,7 +46,11 @@ public enum FindingCode {
   /** In its backtests, a forecast was off by at least as much as its baseline. */
   FORECAST_NO_BETTER,
   /** It was off by less, but its interval includes the baseline. */
-  FORECAST_BARELY_BETTER;
+  FORECAST_BARELY_BETTER,
+  /** (F1 of a learned item in percent, that of another). */
+  OVERFITTING_TAGS,
+  /** (a tag that is never found, its items). */
+  TAG_MISSED;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -2,6 +2,7 @@ package io.trainyard.data.item;
 
 import io.trainyard.data.threads.ComputeThreads;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -148,6 +149,17 @@ public final class Batch {
   /** The live array of the labels' values, item by item; only the first {@link #items()} count. */
   public double[] labels() {
     return labels;
+  }
+
+  /** For a batch of one item. */
+  public void setOnlyLabel(double[] values) {
+    labelValues = values.length;
+    labels = values;
+  }
+
+  /** A copy of the values of an item's label. */
+  public double[] labelOf(int item) {
+    return Arrays.copyOfRange(labels, item * labelValues, (item + 1) * labelValues);
   }
 
   /** The class of an item whose label is one. */

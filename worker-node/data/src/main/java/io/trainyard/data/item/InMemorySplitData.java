@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import java.util.Arrays;
 import java.util.List;
 
 /** A split held in memory as raw chunks and shuffled as a whole. Immutable. */
@@ -42,7 +43,10 @@ public final class InMemorySplitData implements SplitData {
     batch.addLater(chunks.get(index / itemsPerChunk), index % itemsPerChunk);
   }
 
-  double label(int index) {
-    return chunks.get(index / itemsPerChunk).labelValue(index % itemsPerChunk, 0);
+  double[] label(int index) {
+    Chunk chunk = chunks.get(index / itemsPerChunk);
+    double[] values = new double[chunk.labelValues()];
+    Arrays.setAll(values, value -> chunk.labelValue(index % itemsPerChunk, value));
+    return values;
   }
 }

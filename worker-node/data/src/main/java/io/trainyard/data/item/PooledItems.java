@@ -31,8 +31,8 @@ public record PooledItems(List<InMemorySplitData> splits) {
         };
   }
 
-  /** The first value of an item's label. */
-  public double labelOf(int position) {
+  /** The values of an item's label. */
+  public double[] labelOf(int position) {
     return dataOf(position).label(indexOf(position));
   }
 

@@ -38,14 +38,15 @@ record Estimator(Function<Position, Integer> groupOf, Judge judge) {
     Estimate single = judge.estimate(answers, independentItems(answers) / FOLD_DEPENDENCE);
     boolean share = single.score().metric().isShare();
     return new Estimate(
-        single.metric(),
-        single.value(),
-        share ? single.low() : single.low() * square(1 - gain),
-        share ? Math.min(1, single.high() + 2 * gain) : single.high(),
-        single.baseline(),
-        single.items(),
-        single.rmse(),
-        single.r2());
+            single.metric(),
+            single.value(),
+            share ? single.low() : single.low() * square(1 - gain),
+            share ? Math.min(1, single.high() + 2 * gain) : single.high(),
+            single.baseline(),
+            single.items(),
+            single.rmse(),
+            single.r2())
+        .withTags(single.tags());
   }
 
   /**

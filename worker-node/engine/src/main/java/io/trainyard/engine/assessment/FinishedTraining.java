@@ -30,7 +30,7 @@ public record FinishedTraining(
   }
 
   Judge judge() {
-    return job.layout().target().judge(provenance().labels(), provenance()::calibrated);
+    return job.layout().target().judge(provenance().labels(), provenance().calibration());
   }
 
   /** Whether the run was to have trees, but has none. */

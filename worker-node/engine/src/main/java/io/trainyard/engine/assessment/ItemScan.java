@@ -18,11 +18,11 @@ record ItemScan(FinishedTraining training) {
   /** Bounds the memory for items that are kept: 16 MB. */
   private static final int MOST_KEPT_NUMBERS = 4_000_000;
 
-  /** An item with its class or number. */
+  /** An item with the values of its label. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
-  record Item(Position position, double label, float[] numbers) {
+  record Item(Position position, double[] label, float[] numbers) {
     int classIndex() {
-      return (int) label;
+      return (int) label[0];
     }
   }
 
@@ -92,7 +92,7 @@ record ItemScan(FinishedTraining training) {
     int size = batch.features().length / batch.capacity();
     return new Item(
         position,
-        batch.labels()[at],
+        batch.labelOf(at),
         Arrays.copyOfRange(batch.features(), at * size, (at + 1) * size));
   }
 }

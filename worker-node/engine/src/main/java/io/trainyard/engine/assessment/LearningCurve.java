@@ -45,7 +45,7 @@ final class LearningCurve {
 
   /** The error of answering with the label of each neighbour. */
   private static double[] errors(Neighbours found, Judge judge) {
-    double label = found.item().label();
+    double[] label = found.item().label();
     return found.nearest().stream()
         .mapToDouble(other -> judge.distance(label, other.label()))
         .toArray();

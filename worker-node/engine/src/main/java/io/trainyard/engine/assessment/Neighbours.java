@@ -18,7 +18,8 @@ final class Neighbours {
   private final List<Neighbour> nearest = new ArrayList<>();
 
   /** A learned item with its stored label. */
-  record Neighbour(Position position, double label, float squaredDistance) {}
+  @SuppressWarnings("ArrayRecordComponent") // Neighbours are never compared.
+  record Neighbour(Position position, double[] label, float squaredDistance) {}
 
   private Neighbours(ItemScan.Item item, int wanted) {
     this.item = item;

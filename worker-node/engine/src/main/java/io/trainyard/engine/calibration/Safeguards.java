@@ -54,10 +54,7 @@ public final class Safeguards {
         model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
             ? target.calibrateMean(single, answers(model, job.test(), step))
             : target.calibrate(heldOut);
-    return model
-        .provenance()
-        .withTemperature(calibration.temperature())
-        .withMargin(calibration.margin());
+    return model.provenance().with(calibration);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.label.ClassExport;
 import io.trainyard.engine.export.label.NumberExport;
 import io.trainyard.engine.kind.ModelKinds;
+import io.trainyard.engine.tags.TagExport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ public final class ModelExports {
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassExport(model.labels(), threshold);
-      case TAGS -> throw new IllegalArgumentException("tags cannot be exported");
+      case TAGS -> new TagExport(model.labels(), model.calibration());
       case NUMBER -> {
         NumberLabel number = Objects.requireNonNull(NumberLabel.of(model.preparation()));
         yield new NumberExport(model.labels().get(0), number.targets(), model.rangeMargin());

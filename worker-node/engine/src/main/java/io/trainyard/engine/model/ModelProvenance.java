@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -9,7 +10,9 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.ModelKinds;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.Numbers;
+import io.trainyard.engine.targets.TagScale;
 import io.trainyard.engine.targets.Temperature;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param networks how many networks of the same layout answer with their mean; null for one
  * @param temperature calibrates probabilities: each is raised to the power of 1 / temperature, and
  *     divided by the sum of these; null if they stay as they are
+ * @param tags the calibration and threshold of each tag; null for other labels, and in checkpoints
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ModelProvenance(
@@ -49,7 +53,8 @@ public record ModelProvenance(
     @Nullable Preparation preparation,
     @Nullable Double margin,
     @Nullable Integer networks,
-    @Nullable Double temperature) {
+    @Nullable Double temperature,
+    @Nullable List<TagScale> tags) {
   /** More networks than any run trains. */
   public static final int MAX_NETWORKS = 32;
 
@@ -75,11 +80,49 @@ public record ModelProvenance(
     if (labels.size() != classes) {
       throw new IllegalArgumentException(labels.size() + " labels for " + classes + " classes");
     }
+    tags = tags == null ? null : List.copyOf(tags);
+    if (tags != null && (tags.size() != classes || TagLabel.of(preparation) == null)) {
+      throw new IllegalArgumentException("the calibration does not fit the tags");
+    }
+  }
+
+  /** Without a calibration of tags. */
+  public ModelProvenance(
+      ModelType model,
+      String datasetId,
+      boolean synthetic,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      Hyperparameters hyperparameters,
+      int epochs,
+      int iterations,
+      SoftwareVersions versions,
+      @Nullable Preparation preparation,
+      @Nullable Double margin,
+      @Nullable Integer networks,
+      @Nullable Double temperature) {
+    this(
+        model,
+        datasetId,
+        synthetic,
+        itemShape,
+        classes,
+        labels,
+        hyperparameters,
+        epochs,
+        iterations,
+        versions,
+        preparation,
+        margin,
+        networks,
+        temperature,
+        null);
   }
 
   /** The same provenance with new hyperparameters and counts. */
   public ModelProvenance withProgress(Hyperparameters effective, int epochs, int iterations) {
-    return with(effective, epochs, iterations, margin, networks, temperature);
+    return with(effective, epochs, iterations, networks, calibration());
   }
 
   /**
@@ -112,20 +155,24 @@ public record ModelProvenance(
         completed,
         margin,
         networks,
-        temperature);
+        temperature,
+        tags);
   }
 
   public ModelProvenance withMargin(@Nullable Double measured) {
-    return with(hyperparameters, epochs, iterations, measured, networks, temperature);
+    return with(new Calibration(temperature, measured, tags));
   }
 
   public ModelProvenance withNetworks(int count) {
-    return with(
-        hyperparameters, epochs, iterations, margin, count == 1 ? null : count, temperature);
+    return with(hyperparameters, epochs, iterations, count == 1 ? null : count, calibration());
   }
 
-  public ModelProvenance withTemperature(@Nullable Double fitted) {
-    return with(hyperparameters, epochs, iterations, margin, networks, fitted);
+  public ModelProvenance with(Calibration fitted) {
+    return with(hyperparameters, epochs, iterations, networks, fitted);
+  }
+
+  public Calibration calibration() {
+    return new Calibration(temperature, margin, tags);
   }
 
   public int networkCount() {
@@ -137,18 +184,17 @@ public record ModelProvenance(
     return layout().parameters() * networkCount();
   }
 
-  /** Turns the mean answer of the networks into that of the model; the order of classes stays. */
+  /** Turns the mean answer of the networks into that of the model. */
   public float[] calibrated(float[] answer) {
-    return temperature == null ? answer : Temperature.apply(answer, temperature);
+    return calibration().apply(answer);
   }
 
   private ModelProvenance with(
       Hyperparameters hyperparameters,
       int epochs,
       int iterations,
-      @Nullable Double margin,
       @Nullable Integer networks,
-      @Nullable Double temperature) {
+      Calibration calibration) {
     return new ModelProvenance(
         model,
         datasetId,
@@ -161,9 +207,10 @@ public record ModelProvenance(
         iterations,
         versions,
         preparation,
-        margin,
+        calibration.margin(),
         networks,
-        temperature);
+        calibration.temperature(),
+        calibration.tags());
   }
 
   /** The margin for the range of a predicted number. */

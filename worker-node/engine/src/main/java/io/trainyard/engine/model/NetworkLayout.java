@@ -14,6 +14,7 @@ import io.trainyard.engine.kind.ModelKinds;
 import io.trainyard.engine.model.architecture.InputFormat;
 import io.trainyard.engine.model.architecture.NetworkArchitecture;
 import io.trainyard.engine.model.architecture.ShapeObstacle;
+import io.trainyard.engine.tags.Tags;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Numbers;
 import io.trainyard.engine.targets.Target;
@@ -54,7 +55,7 @@ public record NetworkLayout(
     return of(model, item, classes, null, hyperparameters);
   }
 
-  /** The same for data whose preparation may say that the label is a number. */
+  /** The same for data whose preparation may say that the label is a number or tags. */
   public static NetworkLayout of(
       ModelType model,
       ItemShape item,
@@ -62,7 +63,7 @@ public record NetworkLayout(
       @Nullable Preparation preparation,
       Hyperparameters hyperparameters) {
     LabelKind label = LabelKind.of(preparation);
-    if (label == LabelKind.CLASSES && (classes < 2 || classes > MAX_CLASSES)) {
+    if (classes < (label == LabelKind.CLASSES ? 2 : 1) || classes > MAX_CLASSES) {
       throw new UnsupportedShapeException(
           model,
           item,
@@ -75,7 +76,7 @@ public record NetworkLayout(
     Target target =
         switch (label) {
           case CLASSES -> new Classes(classes, architecture.labelSmoothing());
-          case TAGS -> throw new IllegalArgumentException("tags cannot be learned");
+          case TAGS -> new Tags(classes);
           case NUMBER -> new Numbers(Objects.requireNonNull(NumberLabel.of(preparation)));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);

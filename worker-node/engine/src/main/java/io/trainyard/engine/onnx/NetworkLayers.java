@@ -25,6 +25,7 @@ import org.nd4j.linalg.activations.IActivation;
 import org.nd4j.linalg.activations.impl.ActivationIdentity;
 import org.nd4j.linalg.activations.impl.ActivationReLU;
 import org.nd4j.linalg.activations.impl.ActivationSELU;
+import org.nd4j.linalg.activations.impl.ActivationSigmoid;
 import org.nd4j.linalg.activations.impl.ActivationSoftmax;
 import org.nd4j.linalg.activations.impl.ActivationTanH;
 import org.nd4j.shade.protobuf.ByteString;
@@ -217,6 +218,9 @@ final class NetworkLayers {
     }
     if (activation instanceof ActivationSELU) {
       return "Selu";
+    }
+    if (activation instanceof ActivationSigmoid) {
+      return "Sigmoid";
     }
     if (activation instanceof ActivationSoftmax) {
       return "Softmax";

@@ -1,11 +1,33 @@
 package io.trainyard.engine.targets;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a model stores so that its answers say how sure they are.
  *
- * @param temperature see {@link Temperature}; null if the answers are no probabilities
+ * @param temperature see {@link Temperature}; null unless the answers are those of classes
  * @param margin see {@link EvaluationResult#margin()}; null if they have no range
+ * @param tags one for each tag; null for other labels
  */
-public record Calibration(@Nullable Double temperature, @Nullable Double margin) {}
+public record Calibration(
+    @Nullable Double temperature, @Nullable Double margin, @Nullable List<TagScale> tags) {
+
+  public static final Calibration NONE = new Calibration(null, null, null);
+
+  /** Turns the mean answer of the networks into that of the model. */
+  public float[] apply(float[] answer) {
+    if (tags == null) {
+      return temperature == null ? answer : Temperature.apply(answer, temperature);
+    }
+    float[] probabilities = new float[answer.length];
+    for (int tag = 0; tag < answer.length; tag++) {
+      probabilities[tag] = tags.get(tag).calibrated(answer[tag]);
+    }
+    return probabilities;
+  }
+
+  public TagScale scaleOf(int tag) {
+    return tags == null ? TagScale.NONE : tags.get(tag);
+  }
+}

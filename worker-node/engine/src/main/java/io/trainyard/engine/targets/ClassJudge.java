@@ -41,16 +41,16 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
           .thenComparing(JudgedAnswer::position, Position.IN_ORDER);
 
   @Override
-  public OfClass judge(Position position, double label, float[] outputs) {
+  public OfClass judge(Position position, double[] label, float[] outputs) {
     float[] probabilities = calibrated.apply(outputs);
     int best = Vectors.argMax(outputs);
-    int actual = (int) label;
+    int actual = (int) label[0];
     return new OfClass(position, actual, best, probabilities[best], probabilities[actual]);
   }
 
   @Override
-  public double distance(double label, double other) {
-    return label == other ? 0 : 1;
+  public double distance(double[] label, double[] other) {
+    return label[0] == other[0] ? 0 : 1;
   }
 
   /** The baseline always answers with the majority class. */
@@ -72,7 +72,7 @@ record ClassJudge(List<String> names, UnaryOperator<float[]> calibrated) impleme
    * Counting right answers would be mostly noise; calibrated probabilities give their expectation.
    */
   @Override
-  public Gain gainOfMean(Position position, double label, List<float[]> members) {
+  public Gain gainOfMean(Position position, double[] label, List<float[]> members) {
     float[] mean = Vectors.mean(members);
     float[] chances = calibrated.apply(mean);
     double ofMembers =

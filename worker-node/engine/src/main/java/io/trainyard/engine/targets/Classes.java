@@ -6,7 +6,8 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
@@ -118,8 +119,8 @@ public record Classes(int count, float smoothing) implements Target {
   }
 
   @Override
-  public int[] strata(double[] labels) {
-    return Arrays.stream(labels).mapToInt(label -> (int) label).toArray();
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    return IntStream.range(0, items).map(item -> (int) labelOf.apply(item)[0]).toArray();
   }
 
   @Override
@@ -129,18 +130,18 @@ public record Classes(int count, float smoothing) implements Target {
 
   @Override
   public Calibration calibrate(List<HeldOutAnswer> heldOut) {
-    return new Calibration(TemperatureFitter.fit(heldOut), null);
+    return new Calibration(TemperatureFitter.fit(heldOut), null, null);
   }
 
   @Override
   public Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble) {
     return new Calibration(
-        TemperatureFitter.forMean(TemperatureFitter.fit(single), ensemble), null);
+        TemperatureFitter.forMean(TemperatureFitter.fit(single), ensemble), null, null);
   }
 
   @Override
-  public Judge judge(List<String> names, UnaryOperator<float[]> calibrated) {
-    return new ClassJudge(names, calibrated);
+  public Judge judge(List<String> names, Calibration calibration) {
+    return new ClassJudge(names, calibration::apply);
   }
 
   /** The loss of an item whose actual class has this probability. */

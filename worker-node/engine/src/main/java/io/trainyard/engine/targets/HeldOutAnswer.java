@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * The answer for an item from a network that did not learn it.
  *
  * @param index the position of the item in its split
- * @param label its class or its number
+ * @param label the values of its label
  * @param answer the {@link Target#outputs} numbers
  * @param fold which of the model's networks has answered, from 0; 0 for a test item that stays
  *     apart, which their mean has answered
@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
  */
 @SuppressWarnings("ArrayRecordComponent") // Answers are many, and are never compared.
 public record HeldOutAnswer(
-    Split split, long index, double label, float[] answer, int fold, List<float[]> members) {
-  public HeldOutAnswer(Split split, long index, double label, float[] answer, int fold) {
+    Split split, long index, double[] label, float[] answer, int fold, List<float[]> members) {
+  public HeldOutAnswer(Split split, long index, double[] label, float[] answer, int fold) {
     this(split, index, label, answer, fold, List.of());
   }
 
   /** An answer of the only network, or of the mean of all. */
-  public HeldOutAnswer(Split split, long index, double label, float[] answer) {
+  public HeldOutAnswer(Split split, long index, double[] label, float[] answer) {
     this(split, index, label, answer, 0);
   }
 

@@ -30,10 +30,10 @@ public interface Judge {
    *
    * @param outputs of the model's networks, not calibrated
    */
-  JudgedAnswer judge(Position position, double label, float[] outputs);
+  JudgedAnswer judge(Position position, double[] label, float[] outputs);
 
   /** The error of answering with one label where the other is right. */
-  double distance(double label, double other);
+  double distance(double[] label, double[] other);
 
   /** With the baseline, and the interval of so many independent items. Needs an answer. */
   Estimate estimate(List<JudgedAnswer> answers, double independentItems);
@@ -42,7 +42,7 @@ public interface Judge {
   double squaredErrorOfBadItem(double meanError);
 
   /** Takes the outputs of each network for one item. */
-  Gain gainOfMean(Position position, double label, List<float[]> members);
+  Gain gainOfMean(Position position, double[] label, List<float[]> members);
 
   /** Whether the answers clearly tell more than guessing, whatever the estimate says. */
   boolean followsTheLabels(List<JudgedAnswer> answers);

@@ -1,11 +1,11 @@
 package io.trainyard.engine.targets;
 
 /** An answer beside the label of its item, as a {@link Judge} makes it. */
-public sealed interface JudgedAnswer {
+public interface JudgedAnswer {
 
   Position position();
 
-  /** 1 for a wrong class and 0 for the right one, or the distance from the true number. */
+  /** 0 for a right answer; at most 1, or the distance from the true number. */
   double error();
 
   /** With the calibrated probabilities of the predicted and of the actual class. */

@@ -34,16 +34,16 @@ record NumberJudge(NumberLabel number) implements Judge {
   private static final double EXPLAINED = 0.5;
 
   @Override
-  public OfNumber judge(Position position, double label, float[] outputs) {
+  public OfNumber judge(Position position, double[] label, float[] outputs) {
     NumberLabel.Targets targets = number.targets();
     double predicted = targets.valueOf(outputs[0]);
-    double residual = Math.abs(targets.answerFor(predicted) - targets.answerFor(label));
-    return new OfNumber(position, label, predicted, residual);
+    double residual = Math.abs(targets.answerFor(predicted) - targets.answerFor(label[0]));
+    return new OfNumber(position, label[0], predicted, residual);
   }
 
   @Override
-  public double distance(double label, double other) {
-    return Math.abs(other - label);
+  public double distance(double[] label, double[] other) {
+    return Math.abs(other[0] - label[0]);
   }
 
   /**
@@ -73,7 +73,7 @@ record NumberJudge(NumberLabel number) implements Judge {
   }
 
   @Override
-  public Gain gainOfMean(Position position, double label, List<float[]> members) {
+  public Gain gainOfMean(Position position, double[] label, List<float[]> members) {
     double error = average(members, outputs -> judge(position, label, outputs).error());
     return new Gain(error - judge(position, label, Vectors.mean(members)).error(), error);
   }
@@ -143,7 +143,7 @@ record NumberJudge(NumberLabel number) implements Judge {
   }
 
   private double errorOfGuessing(OfNumber answer) {
-    return distance(answer.actual(), number.median());
+    return Math.abs(number.median() - answer.actual());
   }
 
   private static Stream<OfNumber> largestFirst(

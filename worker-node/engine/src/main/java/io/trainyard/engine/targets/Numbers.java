@@ -8,7 +8,8 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.split.Groups;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
@@ -87,8 +88,9 @@ public record Numbers(NumberLabel label) implements Target {
   }
 
   @Override
-  public int[] strata(double[] labels) {
-    return Groups.ranks(labels);
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    return Groups.ranks(
+        IntStream.range(0, items).mapToDouble(item -> labelOf.apply(item)[0]).toArray());
   }
 
   @Override
@@ -98,7 +100,7 @@ public record Numbers(NumberLabel label) implements Target {
 
   @Override
   public Calibration calibrate(List<HeldOutAnswer> heldOut) {
-    return new Calibration(null, evaluate(heldOut).margin());
+    return new Calibration(null, evaluate(heldOut).margin(), null);
   }
 
   /**
@@ -111,11 +113,11 @@ public record Numbers(NumberLabel label) implements Target {
     double spread = MARGIN_OF_SPREAD * ensemble.spread();
     double squared = ofOne * ofOne - spread * spread;
     double least = SMALLEST_SHARE * ofOne;
-    return new Calibration(null, squared > Math.pow(least, 2) ? Math.sqrt(squared) : least);
+    return new Calibration(null, squared > Math.pow(least, 2) ? Math.sqrt(squared) : least, null);
   }
 
   @Override
-  public Judge judge(List<String> names, UnaryOperator<float[]> calibrated) {
+  public Judge judge(List<String> names, Calibration calibration) {
     return new NumberJudge(label);
   }
 

@@ -4,14 +4,14 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
  * What a network predicts. It decides how labels are encoded, which layer and loss end the network,
  * and how answers are scored; the rest of the engine only passes numbers and scores on. Immutable.
  */
-public sealed interface Target permits Classes, Numbers {
+public interface Target {
   /** The numbers in the network's answer for one item. */
   int outputs();
 
@@ -52,8 +52,8 @@ public sealed interface Target permits Classes, Numbers {
   /** Of how many classes each label is exactly one; 0 if labels are something else. */
   int classes();
 
-  /** For each label its stratum, of which each fold gets an even part. */
-  int[] strata(double[] labels);
+  /** For each item its stratum, of which each fold gets an even part. */
+  int[] strata(int items, IntFunction<double[]> labelOf);
 
   /** Whether neighbouring strata are alike. */
   boolean hasOrderedStrata();
@@ -64,14 +64,15 @@ public sealed interface Target permits Classes, Numbers {
   /** Calibrates the mean of several networks by the answers of single ones. */
   Calibration calibrateMean(List<HeldOutAnswer> single, EnsembleAnswers ensemble);
 
-  /**
-   * The judge of a model's answers.
-   *
-   * @param calibrated turns the outputs of the networks into the answer of the model
-   */
-  Judge judge(List<String> names, UnaryOperator<float[]> calibrated);
+  /** The judge of the answers of a model with this calibration. */
+  Judge judge(List<String> names, Calibration calibration);
 
-  /** What {@link #encode} gives for one label. */
+  /** The score of the finished model on the test split, if its calibration can change that. */
+  default Score testScore(EvaluationResult test, List<HeldOutAnswer> heldOut, Calibration fitted) {
+    return test.score();
+  }
+
+  /** What {@link #encode} gives for a label of one value. */
   default float[] perfectAnswer(double label) {
     Batch item = new Batch(1, new int[0]);
     item.add(new float[0]);
@@ -87,7 +88,7 @@ public sealed interface Target permits Classes, Numbers {
     Batch label = new Batch(1, new int[0]);
     label.add(new float[0]);
     for (HeldOutAnswer item : answers) {
-      label.labels()[0] = item.label();
+      label.setOnlyLabel(item.label());
       evaluator.add(label, item.answer());
     }
     return evaluator.result();

@@ -32,7 +32,8 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
    * @param place its position in the fold
    * @param index its position in its split
    */
-  record Item(int place, Split split, int index, double label, int half) {}
+  @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
+  record Item(int place, Split split, int index, double[] label, int half) {}
 
   /**
    * Cuts the learned items of a job into its folds.
@@ -42,11 +43,10 @@ record Fold(int number, SplitData training, SplitData validation, List<Item> sam
   static List<Fold> allOf(TrainingJob job) {
     PooledItems pool = pool(job);
     int count = job.hyperparameters().folds();
-    double[] labels = IntStream.range(0, pool.items()).mapToDouble(pool::labelOf).toArray();
     Target target = job.layout().target();
     FoldAssignment assignment =
         FoldAssignment.of(
-            target.strata(labels),
+            target.strata(pool.items(), pool::labelOf),
             target.hasOrderedStrata(),
             job.groups(),
             count,

@@ -37,7 +37,7 @@ public record HeldOutSample(double share, int outputs) {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {
           float[] answer = Arrays.copyOfRange(answers, item * outputs, (item + 1) * outputs);
-          kept.add(new HeldOutAnswer(split, first + item, batch.labels()[item], answer));
+          kept.add(new HeldOutAnswer(split, first + item, batch.labelOf(item), answer));
         }
       }
     };

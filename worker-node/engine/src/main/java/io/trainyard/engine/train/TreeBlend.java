@@ -103,7 +103,7 @@ public record TreeBlend(
     for (int fold = 0; fold < folds(); fold++) {
       float[] own = Arrays.copyOfRange(ofNetworks.get(fold), item * outputs, (item + 1) * outputs);
       HeldOutAnswer held =
-          new HeldOutAnswer(Split.TEST, first + item, batch.labels()[item], own, fold);
+          new HeldOutAnswer(Split.TEST, first + item, batch.labelOf(item), own, fold);
       each.add(of(held, batch, item).mixed(choices.get(fold)));
     }
     return HeldOutAnswer.mean(each);
@@ -131,7 +131,7 @@ public record TreeBlend(
     Trees boosted = trees(held.fold(), TreeKind.BOOSTED);
     return new MemberAnswers(
         held,
-        target().perfectAnswer(held.label()),
+        target().perfectAnswer(held.label()[0]),
         boosted.answers(batch.features(), from, MemberAnswers.counts(boosted)),
         trees(held.fold(), TreeKind.FOREST).answer(batch.features(), from));
   }

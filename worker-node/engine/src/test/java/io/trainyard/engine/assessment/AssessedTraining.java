@@ -84,7 +84,7 @@ record AssessedTraining(
     ByteBuffer raw =
         ByteBuffer.allocate(items.size() * (labels(model).bytes() + Float.BYTES * shape.size()));
     for (ItemScan.Item item : items) {
-      labels(model).write(new double[] {item.label()}, raw);
+      labels(model).write(item.label(), raw);
       IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.numbers()[at]));
     }
     ChunkCodec codec = new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, labels(model));

@@ -63,7 +63,8 @@ final class AssessmentBenchmark {
         numbers[i] = (float) table.features().get(i).value(numbers[i]);
       }
       rows.add(
-          new ItemScan.Item(new Position(Split.TEST, row), table.training().label(row), numbers));
+          new ItemScan.Item(
+              new Position(Split.TEST, row), table.training().labelValues(row), numbers));
     }
   }
 
@@ -147,7 +148,7 @@ final class AssessmentBenchmark {
         item ->
             new ItemScan.Item(
                 item.position(),
-                (item.label() + 1 + random.nextInt(classes - 1)) % classes,
+                new double[] {(item.label()[0] + 1 + random.nextInt(classes - 1)) % classes},
                 item.numbers()));
     return items.stream().map(ItemScan.Item::position).collect(Collectors.toSet());
   }

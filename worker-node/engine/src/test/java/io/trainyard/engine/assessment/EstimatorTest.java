@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.Classes;
 import io.trainyard.engine.targets.Judge;
 import io.trainyard.engine.targets.JudgedAnswer;
@@ -77,7 +78,7 @@ class EstimatorTest {
             50,
             new NumberLabel.Levels(0, 100, 50, 20),
             new NumberLabel.Targets(0, 100, null, 50, 5));
-    Judge judge = new Numbers(label).judge(List.of(), outputs -> outputs);
+    Judge judge = new Numbers(label).judge(List.of(), Calibration.NONE);
 
     Estimate estimate =
         new Estimator(position -> (int) position.index(), judge).ofTestItems(answers);
@@ -92,7 +93,7 @@ class EstimatorTest {
   }
 
   private static Estimator inGroupsOf(int size) {
-    Judge judge = new Classes(2).judge(List.of("a", "b"), outputs -> outputs);
+    Judge judge = new Classes(2).judge(List.of("a", "b"), Calibration.NONE);
     return new Estimator(position -> (int) position.index() / size, judge);
   }
 

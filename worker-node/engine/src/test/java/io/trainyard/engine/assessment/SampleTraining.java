@@ -153,7 +153,9 @@ final class SampleTraining {
     for (int i = 0; i < count; i++) {
       float[] numbers = new float[shape.size()];
       IntStream.range(0, numbers.length).forEach(at -> numbers[at] = (float) random.nextGaussian());
-      made.add(new ItemScan.Item(new Position(split, i), items.label(numbers, random), numbers));
+      made.add(
+          new ItemScan.Item(
+              new Position(split, i), new double[] {items.label(numbers, random)}, numbers));
     }
     return made;
   }

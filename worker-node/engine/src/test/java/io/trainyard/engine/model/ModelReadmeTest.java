@@ -17,6 +17,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.data.table.PredictionRowPreparer;
+import io.trainyard.engine.targets.Calibration;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -104,7 +105,9 @@ class ModelReadmeTest {
     Network second =
         Network.initialise(first.network().layout(), new Hyperparameters(1, 8, 0.001, 99));
     TrainedModel model =
-        new TrainedModel(List.of(first.network(), second), first.provenance().withTemperature(0.6));
+        new TrainedModel(
+            List.of(first.network(), second),
+            first.provenance().with(new Calibration(0.6, null, null)));
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
     List<Map<String, String>> rows = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.engine.targets.Calibration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -42,7 +43,7 @@ class SeveralNetworksTest {
 
   @Test
   void answersTheSameAfterWritingAndReading() throws IOException {
-    TrainedModel calibrated = model.with(model.provenance().withTemperature(0.5));
+    TrainedModel calibrated = model.with(model.provenance().with(new Calibration(0.5, null, null)));
     Path file = written(calibrated);
 
     assertThat(ModelFile.check(file).networkCount()).isEqualTo(3);

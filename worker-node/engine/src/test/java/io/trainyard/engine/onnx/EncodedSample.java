@@ -28,6 +28,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ExampleRowCode;
+import io.trainyard.engine.targets.Calibration;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -134,7 +135,7 @@ record EncodedSample(
     Network other = Network.initialise(provenance.layout(), new Hyperparameters(1, 16, 0.001, 8L));
     return new TrainedModel(
         List.of(Network.initialise(provenance.layout(), settings), other),
-        classes ? provenance.withTemperature(0.7) : provenance);
+        classes ? provenance.with(new Calibration(0.7, null, null)) : provenance);
   }
 
   /** Trainyard's own answer. */

@@ -63,7 +63,8 @@ record SafeguardedModel(TrainedModel model, ModelParameters parameters) {
             rest,
             rest);
     List<HeldOutAnswer> heldOut =
-        Collections.nCopies(8, new HeldOutAnswer(Split.VALIDATION, 0, 0, new float[] {0.7f, 0.3f}));
+        Collections.nCopies(
+            8, new HeldOutAnswer(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
     TestModels.write(Safeguards.addTo(both, job, heldOut, () -> {}), file);
     return new SafeguardedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));

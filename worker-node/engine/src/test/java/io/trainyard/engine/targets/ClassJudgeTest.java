@@ -51,7 +51,9 @@ class ClassJudgeTest {
               boolean yes = (random.nextDouble() < chance) != isFlipped(i, flipped);
               float answer = (float) (noise + (1 - 2 * noise) * chance);
               return JUDGE.judge(
-                  new Position(Split.TEST, i), yes ? 1 : 0, new float[] {1 - answer, answer});
+                  new Position(Split.TEST, i),
+                  new double[] {yes ? 1 : 0},
+                  new float[] {1 - answer, answer});
             })
         .toList();
   }

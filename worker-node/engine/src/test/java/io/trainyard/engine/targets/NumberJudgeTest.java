@@ -33,7 +33,7 @@ class NumberJudgeTest {
                 i ->
                     JUDGE.judge(
                         new Position(Split.TEST, i),
-                        i == 0 ? 5000 : 50 * Math.exp(-i / 20.0),
+                        new double[] {i == 0 ? 5000 : 50 * Math.exp(-i / 20.0)},
                         median))
             .toList();
 

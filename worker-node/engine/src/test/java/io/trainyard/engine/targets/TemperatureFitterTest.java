@@ -22,7 +22,8 @@ class TemperatureFitterTest {
     new Classes(3).activate(truth, 0);
     double draw = random.nextDouble();
     int label = draw < truth[0] ? 0 : draw < truth[0] + truth[1] ? 1 : 2;
-    return new HeldOutAnswer(Split.TEST, 0, label, Temperature.apply(truth, distortion));
+    return new HeldOutAnswer(
+        Split.TEST, 0, new double[] {label}, Temperature.apply(truth, distortion));
   }
 
   @ParameterizedTest
@@ -39,7 +40,8 @@ class TemperatureFitterTest {
     float[] answer = {sure, 1 - sure};
 
     double fitted =
-        TemperatureFitter.fit(Collections.nCopies(18, new HeldOutAnswer(Split.TEST, 0, 0, answer)));
+        TemperatureFitter.fit(
+            Collections.nCopies(18, new HeldOutAnswer(Split.TEST, 0, new double[] {0}, answer)));
 
     assertThat(Temperature.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
   }
@@ -60,7 +62,8 @@ class TemperatureFitterTest {
   @Test
   void certainMistakesGiveTheHighestTemperature() {
     double fitted =
-        TemperatureFitter.fit(List.of(new HeldOutAnswer(Split.TEST, 0, 1, new float[] {1, 0})));
+        TemperatureFitter.fit(
+            List.of(new HeldOutAnswer(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
     assertThat(fitted).isBetween(0.99 * Temperature.HIGHEST, Temperature.HIGHEST);
   }

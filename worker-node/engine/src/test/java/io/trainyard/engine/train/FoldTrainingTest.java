@@ -85,7 +85,7 @@ class FoldTrainingTest implements TrainingListener {
           answer.split() == Split.TEST
               ? finished.networks()
               : List.of(finished.networks().get(answer.fold()));
-      assertThat(answer.label()).isEqualTo(item.labels()[0]);
+      assertThat(answer.label()).isEqualTo(item.labelOf(0));
       assertThat(answer.answer())
           .containsExactly(TrainedModel.meanAnswers(answering, item), within(1e-5f));
     }
@@ -108,7 +108,7 @@ class FoldTrainingTest implements TrainingListener {
       float[] numbers = new float[3 * all.items()];
       for (Fold.Item item : fold.sample()) {
         boolean right = item.half() == epoch - 1;
-        numbers[3 * item.place() + ((int) item.label() + (right ? 0 : 1)) % 3] = 1;
+        numbers[3 * item.place() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
       }
       answers.add(0, all, numbers);
       answers.epochDone(epoch);

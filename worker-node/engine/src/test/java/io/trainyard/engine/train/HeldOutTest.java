@@ -52,6 +52,6 @@ class HeldOutTest {
 
   private static boolean isRight(HeldOutAnswer item) {
     return IntStream.range(0, 3)
-        .allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()]);
+        .allMatch(i -> item.answer()[i] <= item.answer()[(int) item.label()[0]]);
   }
 }

@@ -38,6 +38,7 @@ record TreeChoice(TrainingData data) {
   private boolean fit(Hyperparameters settings) {
     int columns = data.kind().columns().size();
     return columns > 0
+        && data.view().tagLabel() == null
         && columns <= MOST_COLUMNS
         && data.view().classes() <= MOST_CLASSES
         && data.embedding(ModelType.MLP, settings).isEmpty();

@@ -18,7 +18,13 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
 
   private static final int MOST_LETTERS_ACROSS = 50;
 
-  record Figures(String name, String items, @Nullable String precision, @Nullable String recall) {}
+  record Figures(
+      String name,
+      String items,
+      @Nullable String precision,
+      @Nullable String recall,
+      String sureness,
+      String threshold) {}
 
   /**
    * @param upright whether the names of the columns are turned to fit
@@ -41,7 +47,21 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
         one.name(),
         Words.amount((double) one.items()),
         precision == null ? null : Words.percent(precision, largest),
-        recall == null ? null : Words.percent(recall, largest));
+        recall == null ? null : Words.percent(recall, largest),
+        percent(one.sureness(), largest),
+        percent(one.threshold(), 100));
+  }
+
+  private static String percent(@Nullable Double share, long items) {
+    return share == null ? "–" : Words.percent(share, items);
+  }
+
+  boolean tags() {
+    return all.get(0).threshold() != null;
+  }
+
+  String noun() {
+    return tags() ? "tag" : "class";
   }
 
   @Nullable Matrix matrix() {

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Items with their labels and the model's answers. */
 record ItemCards(List<AssessedItem> items) {
+  private static final String NO_TAGS = "no tags";
+
   /** For the sound of one list: nine clips of 5 s. A report has two lists. */
   private static final int MAX_SOUND_CHARACTERS = 2_000_000;
 
@@ -15,6 +17,14 @@ record ItemCards(List<AssessedItem> items) {
    * @param playable whether the report contains the sound of its clip, if it has one
    */
   record Card(AssessedItem item, ShownItem shown, boolean playable) {
+    String actual() {
+      return item.actual().isEmpty() ? NO_TAGS : item.actual();
+    }
+
+    String predicted() {
+      return item.predicted().isEmpty() ? NO_TAGS : item.predicted();
+    }
+
     @Nullable String probability() {
       Double probability = item.probability();
       return probability == null ? null : Words.percent(probability, 1);

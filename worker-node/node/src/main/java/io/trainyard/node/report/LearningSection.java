@@ -31,8 +31,8 @@ record LearningSection(ReportContent content) {
       return plot("Error", "Mean absolute error", curve(Metric.Epoch::validationError));
     }
     Stream<Point> shares = curve(Metric.Epoch::validationAccuracy).stream();
-    return plot(
-        "Accuracy", "Accuracy (%)", shares.map(p -> new Point(p.x(), 100 * p.y())).toList());
+    String name = content.isTags() ? "F1" : "Accuracy";
+    return plot(name, name + " (%)", shares.map(p -> new Point(p.x(), 100 * p.y())).toList());
   }
 
   private @Nullable Plot plot(String name, String axisTitle, List<Point> scores) {

@@ -60,4 +60,8 @@ record ReportContent(
   String numberName() {
     return dataset == null || dataset.labels().isEmpty() ? "value" : dataset.labels().get(0);
   }
+
+  boolean isTags() {
+    return run.predictsTags() != null;
+  }
 }

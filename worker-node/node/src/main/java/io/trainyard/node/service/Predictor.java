@@ -99,6 +99,11 @@ public interface Predictor {
      */
     void begin(List<String> columns, int classes) throws IOException;
 
+    /** Called in its place if the model predicts these tags. */
+    default void beginTags(List<String> columns, List<String> tags) throws IOException {
+      begin(columns, 1);
+    }
+
     /**
      * Receives a prediction.
      *

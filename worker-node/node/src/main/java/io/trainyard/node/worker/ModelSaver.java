@@ -83,6 +83,10 @@ final class ModelSaver {
         result(
             model,
             finished,
+            job.layout()
+                .target()
+                .testScore(
+                    finished.test(), finished.heldOut(), judged.model().provenance().calibration()),
             judged.testErrors(),
             seconds(
                 finished.phaseTimes(),
@@ -96,6 +100,7 @@ final class ModelSaver {
   private static RunResult result(
       BlobRecord model,
       TrainingOutcome.Finished finished,
+      Score test,
       @Nullable NumberErrors testErrors,
       PhaseTimes seconds) {
     return new RunResult(
@@ -106,7 +111,7 @@ final class ModelSaver {
         finished.iteration(),
         finished.trainLoss(),
         Score.accuracyOf(finished.validationScore()),
-        finished.test().score().accuracyOrZero(),
+        test.accuracyOrZero(),
         finished.test().loss(),
         finished.test().confusion(),
         finished.imagesPerSecond(),

@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
@@ -44,9 +45,19 @@ final class CsvPredictions implements PredictionReceiver {
 
   @Override
   public void begin(List<String> names, int classes) throws IOException {
+    writeHeader(
+        names, classes == 0 ? PredictedNumber.COLUMNS : classColumns(Math.min(top, classes)));
+  }
+
+  @Override
+  public void beginTags(List<String> names, List<String> tags) throws IOException {
+    writeHeader(names, PredictedTags.columns(tags.stream()));
+  }
+
+  private void writeHeader(List<String> names, List<String> ofAnswer) throws IOException {
     columns = names.size();
+    answers = ofAnswer;
     List<String> header = new ArrayList<>(names);
-    answers = classes == 0 ? PredictedNumber.COLUMNS : classColumns(Math.min(top, classes));
     answers.forEach(name -> header.add(unused(name, header)));
     if (remarks) {
       header.add(unused(Remarks.UNFAMILIAR, header));
@@ -84,6 +95,8 @@ final class CsvPredictions implements PredictionReceiver {
     }
     if (prediction.number() != null) {
       line.addAll(prediction.number().cells());
+    } else if (prediction.tags() != null) {
+      line.addAll(prediction.tags().cells(prediction.classes()));
     } else if (prediction.classes().isEmpty()) {
       line.addAll(Collections.nCopies(answers.size(), ""));
     } else {

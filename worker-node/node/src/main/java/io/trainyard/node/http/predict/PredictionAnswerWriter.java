@@ -85,6 +85,11 @@ record PredictionAnswerWriter(
       }
 
       @Override
+      public void beginTags(List<String> columns, List<String> tags) throws IOException {
+        receiver.beginTags(columns, tags);
+      }
+
+      @Override
       public void add(List<String> cells, ItemPrediction prediction) throws IOException {
         format(cells, prediction).run();
       }

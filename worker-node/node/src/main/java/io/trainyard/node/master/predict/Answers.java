@@ -1,10 +1,13 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.engine.familiarity.Familiarity;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.tags.Tags;
 import io.trainyard.engine.targets.Numbers;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,17 +26,24 @@ final class Answers {
       return new ItemPrediction(
           name, List.of(), item.picture(), "Its numbers are too large for the model.");
     }
+    PredictedTags tags = null;
+    if (TagLabel.of(model.preparation()) != null) {
+      tags = Tags.prediction(answer, model.labels(), model.calibration());
+    }
     NumberLabel label = NumberLabel.of(model.preparation());
     return new ItemPrediction(
         name,
-        label == null
-            ? ClassRanking.best(answer, model.labels(), top, open.threshold())
-            : List.of(),
+        tags != null
+            ? ClassRanking.ofTags(answer, model.labels(), tags)
+            : label == null
+                ? ClassRanking.best(answer, model.labels(), top, open.threshold())
+                : List.of(),
         item.picture(),
         null,
         label == null ? null : new Numbers(label).prediction(answer[0], model.rangeMargin()),
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),
-        item.notes());
+        item.notes(),
+        tags);
   }
 }

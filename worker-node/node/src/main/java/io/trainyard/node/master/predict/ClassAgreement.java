@@ -7,7 +7,7 @@ import io.trainyard.data.table.cell.CellText;
 import java.util.List;
 
 /** Counts how many predictions agree with the classes in a file. Not thread-safe. */
-final class ClassAgreement {
+final class ClassAgreement implements Agreement {
   private final CategoryCells classes;
   private final ItemSink.LabelColumn column;
   private long known;
@@ -18,7 +18,8 @@ final class ClassAgreement {
     this.column = column;
   }
 
-  void add(List<String> cells, ItemPrediction prediction) {
+  @Override
+  public void add(List<String> cells, ItemPrediction prediction) {
     if (!prediction.classes().isEmpty()) {
       double actual = classes.parse(CellText.of(cells.get(column.index())));
       known += Double.isNaN(actual) ? 0 : 1;
@@ -26,7 +27,8 @@ final class ClassAgreement {
     }
   }
 
-  List<String> notes() {
+  @Override
+  public List<String> notes() {
     return known == 0
         ? List.of()
         : List.of(

@@ -1,7 +1,9 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedTags;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,18 @@ final class ClassRanking {
     return IntStream.of(first, 1 - first)
         .limit(top)
         .mapToObj(i -> new ClassProbability(i, labels.get(i), probabilities[i]))
+        .toList();
+  }
+
+  /** All tags by their probability, but the given ones before the others. */
+  static List<ClassProbability> ofTags(
+      float[] probabilities, List<String> names, PredictedTags tags) {
+    return IntStream.range(0, names.size())
+        .mapToObj(i -> new ClassProbability(i, names.get(i), probabilities[i]))
+        .sorted(
+            Comparator.comparing((ClassProbability tag) -> tags.given().contains(tag.label()))
+                .thenComparingDouble(ClassProbability::probability)
+                .reversed())
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
@@ -35,7 +36,7 @@ final class PredictionBatch implements ItemSink {
   private final List<Entry> entries = new ArrayList<>();
   private final List<Waiting> waiting = new ArrayList<>();
   private long waitingBytes;
-  private @Nullable ClassAgreement agreement;
+  private @Nullable Agreement agreement;
   private long items;
   private long failures;
   private long unfamiliar;
@@ -64,8 +65,14 @@ final class PredictionBatch implements ItemSink {
 
   @Override
   public void begin(List<String> columns, @Nullable LabelColumn label) throws IOException {
-    agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
-    receiver.begin(columns, model.classes());
+    TagLabel tags = TagLabel.of(model.provenance().preparation());
+    if (tags == null) {
+      agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
+      receiver.begin(columns, model.classes());
+    } else {
+      agreement = label == null ? null : new TagAgreement(tags.separator(), label);
+      receiver.beginTags(columns, model.provenance().labels());
+    }
   }
 
   @Override

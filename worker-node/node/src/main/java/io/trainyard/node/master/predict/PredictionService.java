@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.HeardClip;
@@ -145,6 +146,10 @@ public final class PredictionService implements Predictor {
     if (NumberLabel.of(open.provenance().preparation()) != null) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "The model predicts a number, so it has no classes.");
+    }
+    if (TagLabel.of(open.provenance().preparation()) != null) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "The model predicts tags, so it has no classes.");
     }
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
     return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);

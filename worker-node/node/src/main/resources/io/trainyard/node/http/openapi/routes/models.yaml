@@ -174,7 +174,8 @@ routes:
       table file as the body, or pictures or a table as multipart/form-data. An invalid item has its
       own `error`. `notes` say what was missing or unknown in a table. With `Accept: text/csv`, the
       answer has the original columns, then `prediction` and `probability` or, for a number, `low`
-      and `high`. The header `{{predictionListHeader}}` has everything else as JSON. JSON answers
+      and `high`. For tags, `prediction` has them joined by `|`, after a column `probability_TAG`
+      for each. The header `{{predictionListHeader}}` has everything else as JSON. JSON answers
       have at most 100,000 predictions.
       {{> model-reference}}
     query:

@@ -1,0 +1,77 @@
+package io.trainyard.engine.tags;
+
+import io.trainyard.engine.export.LabelExport;
+import io.trainyard.engine.export.Templates;
+import io.trainyard.engine.graph.OnnxAttribute;
+import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.TagScale;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The outputs of a model of tags: the name of each tag that is given, and all probabilities. */
+public record TagExport(List<String> labels, Calibration calibration) implements LabelExport {
+
+  @Override
+  public void addOutputs(OnnxGraph graph, String answers) {
+    String probabilities = calibration.tags() == null ? answers : calibrated(graph, answers);
+    String given =
+        graph.add("GreaterOrEqual", List.of(probabilities, each(graph, TagScale::threshold)));
+    String ones =
+        graph.add("Cast", List.of(given), OnnxAttribute.of("to", TensorType.INT64.number()));
+    String numbers = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
+    String names = graph.texts(Stream.concat(Stream.of(""), labels.stream()).toList());
+    String tags = graph.add("Gather", List.of(names, graph.add("Mul", List.of(ones, numbers))));
+    graph.output("tags", tags, TensorType.STRING, List.of(labels.size()));
+    graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));
+  }
+
+  private String calibrated(OnnxGraph graph, String answers) {
+    String least = graph.floats(List.of(), TagScale.MIN_PROBABILITY);
+    String most = graph.floats(List.of(), 1 - TagScale.MIN_PROBABILITY);
+    String has = graph.add("Clip", List.of(answers, least, most));
+    String lacks = graph.add("Sub", List.of(graph.floats(List.of(), 1), has));
+    String odds = graph.add("Log", List.of(graph.add("Div", List.of(has, lacks))));
+    String sloped = graph.add("Mul", List.of(odds, each(graph, TagScale::slope)));
+    return graph.add(
+        "Sigmoid", List.of(graph.add("Add", List.of(sloped, each(graph, TagScale::offset)))));
+  }
+
+  private String each(OnnxGraph graph, Function<TagScale, Float> part) {
+    float[] values = new float[labels.size()];
+    for (int tag = 0; tag < values.length; tag++) {
+      values[tag] = part.apply(calibration.scaleOf(tag));
+    }
+    return graph.floats(List.of(values.length), values);
+  }
+
+  @Override
+  public Templates templates() {
+    return Templates.beside(TagExport.class)
+        .with("printed", "the tags, joined by `|`,")
+        .with("contained", "the names and thresholds of the tags")
+        .with("variables", "tags, probabilities")
+        .with("classes", labels.size())
+        .with("least", TagScale.MIN_PROBABILITY)
+        .withList("labels", labels.stream().map(Templates::cell))
+        .withList("slopes", texts(TagScale::slope))
+        .withList("offsets", texts(TagScale::offset))
+        .withList("thresholds", texts(TagScale::threshold));
+  }
+
+  private Stream<String> texts(Function<TagScale, Float> part) {
+    return IntStream.range(0, labels.size())
+        .mapToObj(calibration::scaleOf)
+        .map(part)
+        .map(String::valueOf);
+  }
+
+  @Override
+  public boolean assessmentRevealsItems() {
+    return false;
+  }
+}

@@ -1,0 +1,36 @@
+package io.trainyard.engine.targets;
+
+/**
+ * The calibration of one tag: the model's log odds are {@code slope} times those of its networks
+ * plus {@code offset}.
+ *
+ * @param threshold the calibrated probability from which the tag is given
+ */
+public record TagScale(float slope, float offset, float threshold) {
+
+  /** For checkpoints, and for models without held-out answers. */
+  public static final TagScale NONE = new TagScale(1, 0, 0.5f);
+
+  /** Nearer to 1, a float has too few digits for odds that other runtimes would agree on. */
+  public static final float MIN_PROBABILITY = 1e-4f;
+
+  public TagScale {
+    if (!(slope >= 0 && Float.isFinite(slope + offset) && threshold > 0 && threshold < 1)) {
+      throw new IllegalArgumentException("a tag with " + slope + ", " + offset + ", " + threshold);
+    }
+  }
+
+  public float calibrated(float answer) {
+    return (float) probability(slope * logOdds(answer) + offset);
+  }
+
+  public static double logOdds(float answer) {
+    double limited = Math.max(MIN_PROBABILITY, Math.min(1 - MIN_PROBABILITY, answer));
+    return StrictMath.log(limited / (1 - limited));
+  }
+
+  /** StrictMath gives the same bits on every computer. */
+  public static double probability(double logOdds) {
+    return 1 / (1 + StrictMath.exp(-logOdds));
+  }
+}

@@ -1,0 +1,139 @@
+package io.trainyard.engine.tags;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.score.TagRates;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.targets.HeldOutAnswer;
+import io.trainyard.engine.targets.Judge;
+import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.targets.TagScale;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TagsTest {
+  private static final Tags TWO = new Tags(2);
+  private static final Judge JUDGE = TWO.judge(List.of("red", "big"), Calibration.NONE);
+
+  private static JudgedAnswer answer(int red, int big, float... outputs) {
+    return JUDGE.judge(new Position(Split.TEST, 0), new double[] {red, big}, outputs);
+  }
+
+  private static HeldOutAnswer held(Split split, int red, int big, float... outputs) {
+    return new HeldOutAnswer(split, 0, new double[] {red, big}, outputs);
+  }
+
+  @Test
+  void theVerdictCountsTagsOverAllItems() {
+    List<JudgedAnswer> answers =
+        List.of(answer(1, 1, 1, 0), answer(1, 0, 1, 1), answer(0, 0, 0, 0), answer(1, 0, 0, 0));
+
+    Estimate estimate = JUDGE.estimate(answers, 4);
+
+    assertThat(estimate.tags()).isEqualTo(new TagRates(2 / 3.0, 0.5));
+    assertThat(estimate.score()).isEqualTo(ScoreMetric.F1.of(4 / 7.0));
+    assertThat(estimate.metric()).as("for released clients").isEqualTo("accuracy");
+    assertThat(estimate.sentence())
+        .startsWith("Expect about 50 % of the true tags to be found, and 67 % of the given tags")
+        .endsWith("Always giving the most frequent tags has an F1 of 75 %.");
+    assertThat(JUDGE.worst(answers).map(one -> JUDGE.describe(one, List.of()).predicted()))
+        .containsExactly("red", "red|big", "");
+  }
+
+  @Test
+  void itemsWithoutAnyTagsGiveAWideInterval() {
+    Estimate estimate = JUDGE.estimate(Collections.nCopies(9, answer(0, 0, 0, 0)), 9);
+
+    assertThat(estimate.value()).isZero();
+    assertThat(estimate.high()).isGreaterThan(0.5);
+  }
+
+  @Test
+  void theIntervalHoldsTheTrueF1NineteenTimesInTwenty() {
+    Random random = new Random(1);
+    int inside = 0;
+    for (int round = 0; round < 400; round++) {
+      List<JudgedAnswer> answers =
+          Stream.generate(() -> random.nextInt(5) > 0 ? answer(1, 1, 1, 1) : answer(1, 1, 0, 0))
+              .limit(100)
+              .toList();
+      Estimate estimate = JUDGE.estimate(answers, 100);
+      inside += estimate.low() <= 1.6 / 1.8 && 1.6 / 1.8 <= estimate.high() ? 1 : 0;
+    }
+
+    assertThat(inside).isBetween(368, 392);
+  }
+
+  @Test
+  void namesATagThatIsNeverFoundUnlessItOccursOnce() {
+    List<JudgedAnswer> missed = Collections.nCopies(5, answer(1, 1, 1, 0));
+    Estimate estimate = JUDGE.estimate(missed, 5);
+
+    assertThat(JUDGE.rareLabelMissed(missed, estimate).orElseThrow().text())
+        .contains("\"big\" on none of its 5");
+    assertThat(JUDGE.rareLabelMissed(missed.subList(0, 1), estimate)).isEmpty();
+  }
+
+  @Test
+  void calibrationUndoesAnswersThatAreTooSureAndARareTagSharesIt() {
+    Random random = new Random(2);
+    List<HeldOutAnswer> answers =
+        IntStream.range(0, 4000)
+            .mapToObj(
+                item -> {
+                  double odds = 1.5 * random.nextGaussian();
+                  int red = random.nextDouble() < TagScale.probability(odds) ? 1 : 0;
+                  return held(
+                      Split.TRAINING,
+                      red,
+                      item == 0 ? 1 : 0,
+                      (float) TagScale.probability(2 * odds),
+                      0);
+                })
+            .toList();
+
+    Calibration fitted = TWO.calibrate(answers);
+
+    assertThat(fitted.scaleOf(0).slope()).isCloseTo(0.5f, within(0.05f));
+    assertThat(fitted.scaleOf(0).threshold()).isBetween(0.25f, 0.48f);
+    assertThat(fitted.scaleOf(1).threshold()).isCloseTo(0.38f, within(0.03f));
+    assertThat(fitted.apply(new float[] {0, 0})[1]).isLessThan(0.002f);
+  }
+
+  @Test
+  void testItemsChooseNoThresholdButAreScoredWithIt() {
+    HeldOutAnswer validation = held(Split.VALIDATION, 1, 0, 0.9f, 0.1f);
+    List<HeldOutAnswer> all = List.of(validation, held(Split.TEST, 1, 1, 0.3f, 0.3f));
+    Calibration low = new Calibration(null, null, List.of(new TagScale(1, 0, 0.2f), TagScale.NONE));
+
+    assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
+    assertThat(TWO.testScore(TWO.evaluate(all), all, low).value()).isEqualTo(2 / 3.0);
+  }
+
+  @Test
+  void aNetworkIsScoredBeforeItIsSureAndCheckpointsKeepTheMetric() throws IOException {
+    EvaluationResult result = TWO.evaluate(List.of(held(Split.TEST, 1, 0, 0.3f, 0.03f)));
+
+    assertThat(result.score()).isEqualTo(ScoreMetric.F1.of(1));
+    assertThat(Json.read(Json.bytes(result), EvaluationResult.class)).isEqualTo(result);
+  }
+
+  @Test
+  void anItemIsInTheStratumOfItsRarestTag() {
+    double[][] labels = {{1, 0}, {1, 1}, {0, 0}};
+
+    assertThat(TWO.strata(3, item -> labels[item])).containsExactly(0, 1, 2);
+  }
+}
