@@ -17,6 +17,7 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.PredictionList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,6 +110,12 @@ class PredictCommandTest {
   }
 
   private static ItemPrediction cat(String item) {
+    if (item.startsWith("tagged")) {
+      List<ClassProbability> all =
+          List.of(new ClassProbability(1, "big", 0.5), new ClassProbability(0, "red", 0.25));
+      PredictedTags tags = new PredictedTags(List.of("red", "big"), 0.125);
+      return new ItemPrediction(item, all, null, null, null, null, null, null, tags);
+    }
     Boolean unfamiliar = item.startsWith("sun") ? true : null;
     return new ItemPrediction(
         item,
@@ -344,5 +351,20 @@ class PredictCommandTest {
 
     assertThat(asked).contains("{\"row\":{\"sex\":\"male\",\"age\":null}}");
     assertThat(cluster.err()).contains("wrong.json: row must be an object");
+  }
+
+  @Test
+  void printsAndSavesAllGivenTags() throws IOException {
+    String picture = file("tagged.png", "1");
+    Path saved = folder.resolve("answers.csv");
+
+    assertThat(cluster.run("predict", "production", picture, "--top", "1")).isZero();
+    assertThat(cluster.lines()).contains(picture + "  red|big  (big 50.00 %, red 25.00 %)  3.0 ms");
+
+    assertThat(cluster.run("predict", "production", picture, "-o", saved.toString())).isZero();
+    assertThat(Files.readAllLines(saved))
+        .containsExactly(
+            "file,probability_red,probability_big,prediction,probability,unfamiliar",
+            picture + ",0.25,0.5,red|big,0.125,");
   }
 }

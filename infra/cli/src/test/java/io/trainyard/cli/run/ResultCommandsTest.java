@@ -15,12 +15,14 @@ import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.TagRates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,5 +239,29 @@ class ResultCommandsTest {
         .put("folds", folds);
     return Json.read(
         Json.bytes(result == null ? json : json.putPOJO("result", result)), RunView.class);
+  }
+
+  @Test
+  void showsTheThresholdAndSurenessOfEachTag() {
+    Estimate estimate = Estimate.ofAccuracy(0.6, 0.2, 100, 100).withTags(new TagRates(0.75, 0.5));
+    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8);
+    cluster.on(
+        ASSESSMENT,
+        new Assessment(
+            estimate,
+            List.of(),
+            List.of(red),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.EMPTY,
+            ItemPage.EMPTY,
+            List.of()));
+
+    assertThat(cluster.runInTerminal(80, "show", "last")).isZero();
+
+    assertThat(cluster.out())
+        .contains("50 % of the true tags", "THRESHOLD")
+        .containsPattern("red +60 +75 % +50 % +80 % +31 %");
   }
 }

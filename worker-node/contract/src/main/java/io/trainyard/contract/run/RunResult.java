@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param trainLoss mean cross-entropy over the last epoch
  * @param validationAccuracy validation accuracy of the model, 0 to 1; null without a validation
  *     split
- * @param testAccuracy share of correctly classified test items, 0 to 1
+ * @param testAccuracy share of correctly classified test items, 0 to 1; for tags the micro F1
  * @param testLoss mean cross-entropy over the test split
  * @param confusion number of test items as [actual class][predicted class]; empty in lists of runs
  * @param imagesPerSecond trained items per second of training time

@@ -10,6 +10,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -32,6 +33,7 @@ public final class InMemoryDatasets implements Datasets {
   long trainingItems = 1_000;
   long validationItems = 200;
   @Nullable NumberLabel numberLabel;
+  @Nullable TagLabel tagLabel;
   List<Integer> itemShape = List.of(28, 28, 1);
   int classes = 10;
 
@@ -66,7 +68,10 @@ public final class InMemoryDatasets implements Datasets {
         List.of(),
         List.of(),
         List.of(),
-        numberLabel);
+        numberLabel,
+        null,
+        null,
+        tagLabel);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
@@ -12,6 +13,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.node.choice.FakeMeans;
@@ -243,5 +245,20 @@ class SubmissionServiceTest {
     assertThat(journal.scenario.run(second).spec().model()).isEqualTo(ModelType.CNN);
     assertThatThrownBy(() -> submit(ModelType.MLP, TaskRequest.DEFAULTS))
         .hasMessageContaining("already made run");
+  }
+
+  @Test
+  void aRunWithTagsIsScoredByItsF1AndHasNeitherClassWeightsNorTrees() {
+    datasets.tagLabel = new TagLabel("tags", "|");
+
+    assertRefused(
+        ModelType.MLP,
+        "classWeights",
+        "balanced",
+        "classWeights does not work for a label of tags.");
+    assertRefused(ModelType.MLP, "trees", true, "trees does not work for a label of tags.");
+    RunView run = RunViews.of(submit(ModelType.MLP, TaskRequest.DEFAULTS), null, null);
+    assertThat(run.scoreMetric()).isEqualTo(ScoreMetric.F1);
+    assertThat(run.predict()).as("which released clients read").isNull();
   }
 }

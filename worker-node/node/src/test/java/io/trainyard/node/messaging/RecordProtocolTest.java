@@ -2,6 +2,7 @@ package io.trainyard.node.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
@@ -56,5 +57,14 @@ class RecordProtocolTest {
     assertThat(RecordProtocol.of(Submitted.of("a", USUAL, "hash"))).isEqualTo(1);
     assertThat(RecordProtocol.of(new Task("a", 1, USUAL, "d", 7))).isEqualTo(1);
     assertThat(RecordProtocol.of(new CancelRequested("a"))).isEqualTo(1);
+  }
+
+  @Test
+  void olderWorkersFollowARunOfTagsButDoNotTrainIt() {
+    RunSpec tags =
+        USUAL.withPredict(LabelKind.TAGS).withName("a").withChoice(null).withNewerDataset(null);
+
+    assertThat(Json.text(Submitted.of("a", tags, "hash"))).doesNotContain("TAGS");
+    assertThat(RecordProtocol.of(new Task("a", 1, tags, "d", 7))).isEqualTo(3);
   }
 }

@@ -13,7 +13,10 @@ import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.TagRates;
 import java.io.StringReader;
 import java.util.Collections;
 import java.util.List;
@@ -294,5 +297,30 @@ class ReportPageTest {
   private static Stream<Element> all(Document page, String tag) {
     NodeList found = page.getElementsByTagName(tag);
     return IntStream.range(0, found.getLength()).mapToObj(i -> (Element) found.item(i));
+  }
+
+  @Test
+  void aReportOfTagsHasTheirThresholds() throws Exception {
+    Estimate estimate = Estimate.ofAccuracy(0.6, 0.2, 100, 100).withTags(new TagRates(0.75, 0.5));
+    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8);
+    AssessedItem missed =
+        new AssessedItem(new AssessedItem.Place("test", 0, null), "red", "", null, List.of());
+    Assessment ofTags =
+        new Assessment(
+            estimate,
+            List.of(),
+            List.of(red),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.of(List.of(missed)),
+            ItemPage.EMPTY,
+            List.of());
+
+    assertThat(
+            text(
+                parse(
+                    new ReportContent(plain.content(false).run(), null, null, ofTags, List.of()))))
+        .contains("50 % of the true tags", "F1 60 %", "Each tag", "80 %31 %", "answer no tags");
   }
 }

@@ -35,11 +35,11 @@ final class TagAgreement implements Agreement {
     return actual == 0
         ? List.of()
         : List.of(
-            "%d of the %d tags in the column %s were found, and %d others were given: an F1 of %d %%."
+            "Of the tags in the column %s, the model finds %d of %d, and gives %d more: an F1 of %d %%."
                 .formatted(
+                    column.name(),
                     found,
                     actual,
-                    column.name(),
                     given - found,
                     Math.round(200.0 * found / (actual + given))));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.UnfamiliarCell;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -74,5 +75,27 @@ class CsvPredictionsTest {
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly("low,prediction,low_2,high", "a,-1.235,-3,0.5", "b,,,");
+  }
+
+  @Test
+  void eachTagHasAColumnBeforeTheAnswerWhichMayBeEmpty() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CsvPredictions csv = new CsvPredictions(out, false, 3);
+    List<ClassProbability> all =
+        List.of(new ClassProbability(1, "big", 0.5), new ClassProbability(0, "red", 0.25));
+
+    csv.beginTags(List.of("x"), List.of("red", "big"));
+    for (List<String> given : List.of(List.of("red", "big"), List.<String>of())) {
+      PredictedTags tags = new PredictedTags(given, 0.125);
+      csv.add(List.of("a"), new ItemPrediction("1", all, null, null, null, null, null, null, tags));
+    }
+    csv.add(List.of("b"), new ItemPrediction("2", List.of(), null, "It is damaged."));
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly(
+            "x,probability_red,probability_big,prediction,probability",
+            "a,0.25,0.5,red|big,0.125",
+            "a,0.25,0.5,,0.125",
+            "b,,,,");
   }
 }

@@ -1,0 +1,28 @@
+package io.trainyard.node.master.predict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.data.kind.ItemSink;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TagAgreementTest {
+  @Test
+  void aColumnWithoutTagsGivesNoScoreAndAnEmptyCellIsAnItemWithoutThem() {
+    Agreement agreement = new TagAgreement(";", new ItemSink.LabelColumn("tags", 0));
+    PredictedTags red = new PredictedTags(List.of("red"), 1);
+    ItemPrediction given =
+        new ItemPrediction("1", List.of(), null, null, null, null, null, null, red);
+
+    agreement.add(List.of(""), given);
+    assertThat(agreement.notes()).isEmpty();
+
+    agreement.add(List.of("red; big; new"), given);
+    agreement.add(List.of("red"), new ItemPrediction("3", List.of(), null, "It is damaged."));
+    assertThat(agreement.notes())
+        .containsExactly(
+            "Of the tags in the column tags, the model finds 1 of 3, and gives 1 more: an F1 of 40 %.");
+  }
+}
