@@ -146,16 +146,20 @@ final class DecodedClips implements Closeable {
                               : place,
                           () -> archive.zip().open(entry)))));
       List<Decoding> added = all.subList(first, all.size());
-      ComputeThreads.shared()
-          .map(
-              added.size(),
-              MAX_THREADS,
-              Thread.currentThread()::isInterrupted,
-              (i, stopped) ->
-                  stopped.getAsBoolean()
-                      ? Optional.<Decoding>empty()
-                      : Optional.of(added.get(i).run()))
-          .orElseThrow(() -> new InterruptedIOException("the import was cancelled"));
+      boolean cancelled =
+          ComputeThreads.shared()
+              .map(
+                  added.size(),
+                  MAX_THREADS,
+                  Thread.currentThread()::isInterrupted,
+                  (i, stopped) ->
+                      stopped.getAsBoolean()
+                          ? Optional.<Decoding>empty()
+                          : Optional.of(added.get(i).run()))
+              .isEmpty();
+      if (cancelled) {
+        throw new InterruptedIOException("the import was cancelled");
+      }
       numberName = test ? numberName : archive.numberName();
       tagLabel = test ? tagLabel : archive.tagLabel();
       return label.with(labelKind());

@@ -64,7 +64,7 @@ final class WavFrames implements Frames {
   }
 
   private static boolean is(ByteBuffer chunk, String name) {
-    return new String(chunk.array(), 0, 4, ISO_8859_1).equals(name);
+    return ISO_8859_1.decode(chunk.slice(0, 4)).toString().equals(name);
   }
 
   private ByteBuffer read(int bytes) throws IOException {
