@@ -79,12 +79,12 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
   private void scores(Table table, ScoreMetric metric) {
     curve(
         table,
-        "validation " + metric.word(),
+        "validation " + ScoreText.name(metric),
         o -> o.scoreMetric() == metric ? o.validationScores() : null,
         value -> ScoreText.value(metric.of(value)));
     row(
         table,
-        "test " + metric.word(),
+        "test " + ScoreText.name(metric),
         o -> o.scoreMetric() == metric ? ScoreText.value(o.testScore()) : NONE);
   }
 

@@ -40,10 +40,11 @@ public final class DatasetCompatibility {
           batch);
     }
     new FoldChoice(data).check(spec);
-    for (var known : List.of(HyperparameterCatalog.TREES, HyperparameterCatalog.CLASS_WEIGHTS)) {
-      if (dataset.tagLabel() != null && isChosen(spec, known)) {
-        throw unsuitable(ReasonCode.SETTING_NOT_WITH_TAGS, known.key());
-      }
+    if (dataset.tagLabel() != null && spec.hyperparameters().trees()) {
+      throw unsuitable(ReasonCode.SETTING_NOT_WITH_TAGS, HyperparameterCatalog.TREES.key());
+    }
+    if (dataset.tagLabel() != null && isChosen(spec, HyperparameterCatalog.CLASS_WEIGHTS)) {
+      throw unsuitable(ReasonCode.SETTING_NOT_WITH_TAGS, HyperparameterCatalog.CLASS_WEIGHTS.key());
     }
     new TreeChoice(data).check(spec);
     checkValidation(spec, dataset);
