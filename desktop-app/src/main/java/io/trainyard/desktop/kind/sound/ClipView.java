@@ -6,9 +6,12 @@ import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.animation.KeyFrame;
 import javafx.animation.KeyValue;
 import javafx.animation.Timeline;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
@@ -51,7 +54,7 @@ final class ClipView extends VBox {
     getStyleClass().addAll("clip", "playable");
     ClickableNode.makeClickable(this, name, this::toggle);
     Tooltip.install(this, new Tooltip(name));
-    sceneProperty().addListener((scene, before, now) -> stop());
+    waveform.position().addListener((position, before, now) -> stopUnlessShown());
     ended(ClipPlayer.Ending.OVER);
   }
 
@@ -61,7 +64,7 @@ final class ClipView extends VBox {
 
   private void toggle() {
     if (playing) {
-      stop();
+      player.stop();
       return;
     }
     player.play(samples(), this::ended);
@@ -72,10 +75,16 @@ final class ClipView extends VBox {
     progress.playFromStart();
   }
 
-  private void stop() {
-    if (playing) {
+  private void stopUnlessShown() {
+    if (playing && !isShown(this)) {
       player.stop();
     }
+  }
+
+  /** Pages leave the scene, but tabs only become invisible, of which no descendant is told. */
+  static boolean isShown(Node node) {
+    return node.getScene() != null
+        && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
   }
 
   private void ended(ClipPlayer.Ending ending) {

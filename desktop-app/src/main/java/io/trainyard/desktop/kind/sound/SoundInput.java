@@ -69,14 +69,6 @@ final class SoundInput implements ItemInput {
     FlowPane buttons = new FlowPane(8, 8, record, files.file(), files.folder());
     card = new TitledCard(texts.get("sound.yours"), stage, status, buttons);
     card.getStyleClass().add("drawing-card");
-    // Nobody expects the microphone to be open on another page.
-    card.sceneProperty()
-        .addListener(
-            (scene, before, now) -> {
-              if (take != null) {
-                stop();
-              }
-            });
     stop();
   }
 
@@ -149,7 +141,12 @@ final class SoundInput implements ItemInput {
   }
 
   private void showTake(MicrophoneTake of, WaveformView live, float[] clip, int count) {
-    if (of.equals(take)) {
+    if (!of.equals(take)) {
+      return;
+    }
+    if (!ClipView.isShown(card)) {
+      stop(); // Nobody expects the microphone to be open on another page.
+    } else {
       live.show(clip);
       live.position().set((double) count / samples);
       say(texts.get("sound.recording", (double) (samples - count) / SoundPreparation.RATE), false);

@@ -17,7 +17,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.scene.shape.Rectangle;
 
 /**
  * Sample items as the user knows them: pictures and recordings by class, or the rows of a table.
@@ -100,9 +99,10 @@ final class DatasetSamplesView {
     tiles.setMinHeight(TILE_HEIGHT);
     tiles.setPrefHeight(TILE_HEIGHT);
     tiles.setMaxHeight(TILE_HEIGHT);
-    Rectangle firstLine = new Rectangle(0, TILE_HEIGHT);
-    firstLine.widthProperty().bind(tiles.widthProperty());
-    tiles.setClip(firstLine);
+    // Unlike a clipped tile, an invisible one cannot get the keyboard focus.
+    for (Node tile : tiles.getChildren()) {
+      tile.visibleProperty().bind(tile.layoutYProperty().lessThan(TILE_HEIGHT));
+    }
     HBox.setHgrow(tiles, Priority.ALWAYS);
     return LabelFactory.line(12, name, tiles);
   }

@@ -31,40 +31,40 @@ class ClipViewTest {
 
   @Test
   void playsOneClipAtATime() throws Exception {
-    ClipView dog = clip("dog", 8_000);
+    ClipView dog = clip("dog", 152_000);
     ClipView cat = clip("cat", 16_000);
 
     assertThat(press(dog)).isEqualTo("Stop dog");
     assertThat(press(cat)).isEqualTo("Stop cat");
-    assertThat(WindowThread.get(dog::getAccessibleText)).isEqualTo("Play dog, 0.5 s");
+    assertThat(WindowThread.get(dog::getAccessibleText)).isEqualTo("Play dog, 9.5 s");
 
-    assertThat(letEnd()).isEqualTo("8000 stopped");
+    assertThat(letEnd()).isEqualTo("152000 stopped");
     assertThat(letEnd()).isEqualTo("16000 to the end");
     await().until(() -> WindowThread.get(cat::getAccessibleText).equals("Play cat, 1 s"));
   }
 
   @Test
-  void stopsAtTheSecondKeyAndWhenItsPageGoes() throws Exception {
-    ClipView dog = clip("dog", 8_000);
-    Scene scene = WindowThread.get(() -> new Scene(new HBox(dog)));
+  void stopsAtTheSecondKeyAndWhenItsTabIsHidden() throws Exception {
+    ClipView dog = clip("dog", 152_000);
 
     press(dog);
-    assertThat(press(dog)).isEqualTo("Play dog, 0.5 s");
-    assertThat(letEnd()).isEqualTo("8000 stopped");
+    assertThat(press(dog)).isEqualTo("Play dog, 9.5 s");
+    assertThat(letEnd()).isEqualTo("152000 stopped");
 
     press(dog);
     WindowThread.get(
         () -> {
-          scene.setRoot(new HBox());
+          dog.getParent().setVisible(false);
           return true;
         });
-    assertThat(letEnd()).isEqualTo("8000 stopped");
+    WindowThread.nextFrame();
+    assertThat(letEnd()).isEqualTo("152000 stopped");
   }
 
   @Test
   void saysThatThereIsNoSpeaker() throws Exception {
     audio.connected = false;
-    ClipView dog = clip("dog", 8_000);
+    ClipView dog = clip("dog", 152_000);
 
     press(dog);
 
@@ -81,7 +81,11 @@ class ClipViewTest {
 
   private ClipView clip(String name, int samples) throws Exception {
     String wav = Base64.getEncoder().encodeToString(PlainWav.of(new float[samples]));
-    return WindowThread.get(() -> new ClipView(player, texts, wav, name));
+    return WindowThread.get(
+        () -> {
+          ClipView clip = new ClipView(player, texts, wav, name);
+          return (ClipView) new Scene(new HBox(clip)).lookup(".clip");
+        });
   }
 
   /** Returns what a screen reader then says. */
