@@ -1,6 +1,7 @@
 package io.trainyard.desktop.kind;
 
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,16 @@ public interface ModelItems {
   /** What the user's data calls the label, such as "survived"; empty if it has no name there. */
   default Optional<String> labelName() {
     return Optional.empty();
+  }
+
+  /** The heading for a column that the master puts before its answers for a file. */
+  default String heading(Translations texts, String column) {
+    return column;
+  }
+
+  /** Whether a model with an encoder can find training items that are like a given file. */
+  default boolean hasSimilarItems() {
+    return true;
   }
 
   /** Whether one item can be given to both models. */

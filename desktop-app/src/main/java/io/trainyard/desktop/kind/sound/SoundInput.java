@@ -37,6 +37,8 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Shows one clip, from a file or from the microphone, and asks about it. */
 final class SoundInput implements ItemInput {
+  private static final double MAX_HEIGHT = 200;
+
   private final PageContext context;
   private final Translations texts;
   private final FileButtons files;
@@ -65,7 +67,7 @@ final class SoundInput implements ItemInput {
     record.setGraphic(recordIcon);
     record.setId("record");
     VBox.setVgrow(stage, Priority.ALWAYS);
-    status.managedProperty().bind(status.textProperty().isNotEmpty());
+    stage.setMaxHeight(MAX_HEIGHT);
     FlowPane buttons = new FlowPane(8, 8, record, files.file(), files.folder());
     card = new TitledCard(texts.get("sound.yours"), stage, status, buttons);
     card.getStyleClass().add("drawing-card");

@@ -6,6 +6,7 @@ import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,16 @@ public record SoundItems(int samples) implements ModelItems {
   @Override
   public String hintKey() {
     return "sound.takes";
+  }
+
+  @Override
+  public String heading(Translations texts, String column) {
+    return texts.find("sound.column." + column).orElse(column);
+  }
+
+  @Override
+  public boolean hasSimilarItems() {
+    return false;
   }
 
   @Override

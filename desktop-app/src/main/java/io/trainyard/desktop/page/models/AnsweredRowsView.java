@@ -34,7 +34,11 @@ final class AnsweredRowsView extends TextTable<List<String>> {
     Runnable ownColumns =
         () ->
             IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
-                .forEach(at -> addColumn(table.columns().get(at), row -> row.get(at)));
+                .forEach(
+                    at ->
+                        addColumn(
+                            model.items().heading(texts, table.columns().get(at)),
+                            row -> row.get(at)));
     // Series and time say what a forecast is about.
     if (model.containsHistory()) {
       ownColumns.run();

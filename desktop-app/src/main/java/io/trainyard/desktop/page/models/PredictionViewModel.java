@@ -57,6 +57,7 @@ final class PredictionViewModel {
   /** Whether similar training pictures follow the answer to the question. */
   boolean findsSimilar() {
     return question instanceof ModelQuestion.Picture
+        && details.get().map(known -> known.items().hasSimilarItems()).orElse(true)
         && row.get().encoder() != null
         && !row.get().learning();
   }

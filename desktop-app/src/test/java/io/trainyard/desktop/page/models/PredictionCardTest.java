@@ -3,9 +3,11 @@ package io.trainyard.desktop.page.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
@@ -146,6 +148,26 @@ class PredictionCardTest {
           }
         });
     return done.get(60, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void asksForNoSimilarPicturesOfAClip() throws Exception {
+    SoundPreparation sound = new SoundPreparation(SoundPreparation.RATE, null);
+    api.details.put(
+        "a",
+        new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
+    PredictionViewModel prediction =
+        new PredictionViewModel(
+            ModelRow.of(FakeModelApi.pretrained("a", 0.9, 0.9), DatasetNames.NONE),
+            api,
+            held.tasks());
+    prediction.loadDetails(() -> {});
+    held.doAll();
+
+    prediction.ask(new ModelQuestion.Picture(() -> new byte[1]));
+    held.doAll();
+
+    assertThat(api.requests).isNotEmpty().noneMatch(asked -> asked.startsWith("similar"));
   }
 
   @Test

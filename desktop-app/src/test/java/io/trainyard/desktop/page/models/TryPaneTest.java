@@ -224,7 +224,8 @@ class TryPaneTest {
     assertThat(after(pane, () -> pane.open(List.of(clip)))).contains("bark.ogg\nA note.", "0.5 s");
     assertThat(((Label) pane.lookup(".answer")).getText()).isEqualTo("7");
 
-    assertThat(after(pane, () -> pane.open(List.of(walk)))).contains("2 answers", "from", "to");
+    assertThat(after(pane, () -> pane.open(List.of(walk))))
+        .contains("2 answers", "From (s)", "To (s)");
 
     api.down = true;
     assertThat(after(pane, () -> pane.open(List.of(clip))))

@@ -237,7 +237,7 @@ public enum ReasonCode {
   MODEL_CONTINUED,
   /** A model that was trained on a table cannot classify pictures. */
   MODEL_NEEDS_TABLE,
-  /** A picture cannot be classified (an {@code ImportNote} that says why). */
+  /** A picture or a sound file cannot be classified (an {@code ImportNote} that says why). */
   INVALID_PICTURE,
   /** No dataset has this name or id (dataset). */
   UNKNOWN_DATASET,

@@ -75,8 +75,8 @@ final class SoundItemPreparer implements ItemPreparer {
   }
 
   private static TrainyardException refused(UnreadableSoundException why) {
-    return new TrainyardException(
-        ErrorCode.INVALID_ITEM, "The clip " + why.getMessage() + ".", why);
+    return new TrainyardException(ErrorCode.INVALID_ITEM, "The clip " + why.getMessage() + ".", why)
+        .withReason(ReasonCode.INVALID_PICTURE, String.valueOf(why.getMessage()));
   }
 
   @Override

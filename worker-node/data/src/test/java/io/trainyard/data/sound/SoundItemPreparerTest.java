@@ -61,7 +61,9 @@ class SoundItemPreparerTest {
   void notesSilenceAndRefusesAClick() {
     assertThat(prepare(new float[8000]).notes()).containsExactly("The clip is silent.");
     assertThatThrownBy(() -> prepare(Tones.of(440, 0.02)))
-        .hasMessage("The clip is shorter than 50 ms.");
+        .hasMessage("The clip is shorter than 50 ms.")
+        .extracting("problem.reason.values")
+        .isEqualTo(List.of("is shorter than 50 ms"));
   }
 
   @Test
