@@ -12,6 +12,7 @@ import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.ImportNoteTexts;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -84,8 +86,7 @@ final class SoundInput implements ItemInput {
   public boolean canShow(Path file) {
     return !file.equals(longFile)
         && !Files.isDirectory(file)
-        && !file.toString().toLowerCase(Locale.ROOT).endsWith(".zip")
-        && file.toFile().length() <= PictureUse.MAX_FILE_BYTES;
+        && !file.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
   }
 
   @Override
@@ -93,12 +94,19 @@ final class SoundInput implements ItemInput {
     stop();
     questions.askNothing();
     String title = texts.get("models.openThis", file.getFileName());
-    say(title + "…", false);
     Function<byte[], HeardClip> listener = questions.listener();
+    say(String.valueOf(file.getFileName()), false);
+    BlockingWork<Optional<HeardClip>> hear =
+        progress ->
+            Files.size(file) > PictureUse.MAX_FILE_BYTES
+                ? Optional.empty()
+                : Optional.of(listener.apply(Files.readAllBytes(file)));
     task =
         context.start(
-            BackgroundTask.unlisted(title, progress -> listener.apply(Files.readAllBytes(file)))
-                .onSuccess((HeardClip clip) -> loaded(file, clip))
+            BackgroundTask.unlisted(title, hear)
+                .onSuccess(
+                    (Optional<HeardClip> clip) ->
+                        clip.ifPresentOrElse(one -> loaded(file, one), () -> answerWindows(file)))
                 .onFailure(failure -> say(FailureMessage.of(texts, failure).happened(), true)));
   }
 
@@ -108,9 +116,13 @@ final class SoundInput implements ItemInput {
     List<String> notes = clip.notes().stream().map(new ImportNoteTexts(texts)::of).toList();
     say((name + "\n" + String.join("\n", notes)).strip(), false);
     if (clip.longer()) {
-      longFile = file;
-      files.open().accept(List.of(file));
+      answerWindows(file);
     }
+  }
+
+  private void answerWindows(Path file) {
+    longFile = file;
+    files.open().accept(List.of(file));
   }
 
   private void ask(byte[] wav, String name) {

@@ -20,7 +20,8 @@ final class SystemAudio implements AudioDevice {
   /** 50 ms: so soon a click takes effect. */
   private static final int BLOCK = SoundPreparation.RATE / 20;
 
-  private static final int BUFFER_BYTES = 6 * BLOCK * Short.BYTES;
+  private static final int BLOCK_BYTES = BLOCK * Short.BYTES;
+  private static final int BUFFER_BYTES = 6 * BLOCK_BYTES;
 
   @Override
   public void play(float[] samples, BooleanSupplier wanted) throws LineUnavailableException {
@@ -28,7 +29,7 @@ final class SystemAudio implements AudioDevice {
       speaker.open(FORMAT, BUFFER_BYTES);
       speaker.start();
       for (int from = 0; from < samples.length && wanted.getAsBoolean(); from += BLOCK) {
-        ByteBuffer block = newBlock();
+        ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = from; i < Math.min(samples.length, from + BLOCK); i++) {
           block.putShort((short) (samples[i] * Short.MAX_VALUE));
         }
@@ -47,7 +48,7 @@ final class SystemAudio implements AudioDevice {
       microphone.start();
       float[] samples;
       do {
-        ByteBuffer block = newBlock();
+        ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         if (microphone.read(block.array(), 0, block.capacity()) < block.capacity()) {
           throw new LineUnavailableException("the microphone has stopped");
         }
@@ -57,10 +58,6 @@ final class SystemAudio implements AudioDevice {
         }
       } while (receiver.test(samples));
     }
-  }
-
-  private static ByteBuffer newBlock() {
-    return ByteBuffer.allocate(BLOCK * Short.BYTES).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   private static <T extends DataLine> T line(Class<T> kind) throws LineUnavailableException {

@@ -143,6 +143,7 @@ final class FakeModelApi implements ModelApi {
   /** The files of tests are clips already; one of more than a second has several windows. */
   @Override
   public HeardClip clip(String runId, byte[] file) {
+    requests.add("clip " + runId);
     check();
     boolean longer = PlainWav.samples(file).length > SoundPreparation.RATE;
     return new HeardClip(Base64.getEncoder().encodeToString(file), longer, List.of("A note."));

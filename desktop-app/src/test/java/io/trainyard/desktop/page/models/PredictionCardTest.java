@@ -158,7 +158,9 @@ class PredictionCardTest {
         new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
-            ModelRow.of(FakeModelApi.pretrained("a", 0.9, 0.9), DatasetNames.NONE),
+            ModelRow.of(
+                    List.of(FakeModelApi.pretrained("a", 0.9, 0.9)), List.of(), DatasetNames.NONE)
+                .get(0),
             api,
             held.tasks());
     prediction.loadDetails(() -> {});

@@ -12,6 +12,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.ModelInputs;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
@@ -218,14 +219,21 @@ class TryPaneTest {
     Path clip = Files.write(folder.resolve("bark.ogg"), PlainWav.of(new float[8_000]));
     Path walk = Files.write(folder.resolve("walk.ogg"), PlainWav.of(new float[32_000]));
     api.answersCsv =
-        "file,from,to,prediction,probability,unfamiliar,notes\r\n"
-            + "walk.ogg,0,1,cat,0.9,no,\r\nwalk.ogg,1,2,dog,0.9,no,\r\n";
+        """
+        file,from,to,prediction,probability,unfamiliar,notes\r
+        walk.ogg,0,1,cat,0.9,no,\r
+        walk.ogg,1,2,dog,0.9,no,\r
+        """;
 
     assertThat(after(pane, () -> pane.open(List.of(clip)))).contains("bark.ogg\nA note.", "0.5 s");
     assertThat(((Label) pane.lookup(".answer")).getText()).isEqualTo("7");
 
     assertThat(after(pane, () -> pane.open(List.of(walk))))
         .contains("2 answers", "From (s)", "To (s)");
+
+    Path day = Files.write(folder.resolve("day.wav"), new byte[PictureUse.MAX_FILE_BYTES + 1]);
+    assertThat(after(pane, () -> pane.open(List.of(day)))).contains("2 answers");
+    assertThat(api.requests).filteredOn(asked -> asked.startsWith("clip")).hasSize(2);
 
     api.down = true;
     assertThat(after(pane, () -> pane.open(List.of(clip))))

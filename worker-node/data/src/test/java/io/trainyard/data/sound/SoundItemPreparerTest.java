@@ -62,7 +62,7 @@ class SoundItemPreparerTest {
     assertThat(prepare(new float[8000]).notes()).containsExactly("The clip is silent.");
     assertThatThrownBy(() -> prepare(Tones.of(440, 0.02)))
         .hasMessage("The clip is shorter than 50 ms.")
-        .extracting("problem.reason.values")
+        .extracting("problem.codedReason.values")
         .isEqualTo(List.of("is shorter than 50 ms"));
   }
 
