@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
+import io.trainyard.contract.heif.ConverterProgram;
 import io.trainyard.contract.heif.HeifConverter;
 import io.trainyard.contract.heif.InstallCommand;
 import io.trainyard.localcluster.LocalClusterException;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 /** Runs all checks of this computer in the order of the report. For one thread. */
 public final class DoctorChecks {
   private static final String PHOTOS = "Photos";
+  private static final String SOUNDS = "Sounds";
 
   private final Map<String, String> environment;
   private final boolean wantsCompose;
@@ -112,6 +114,7 @@ public final class DoctorChecks {
       report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster)));
       report(redis);
       report(runCheck(PHOTOS, DoctorChecks::photos));
+      report(runCheck(SOUNDS, () -> sounds(ConverterProgram.SEARCH_PATH)));
       report(new MnistSourceCheck(variable(MnistSourceCheck.VARIABLE), home.mnist()).examine());
       report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster)));
       report(maths.get());
@@ -136,6 +139,13 @@ public final class DoctorChecks {
             PHOTOS,
             "HEIC photos from iPhones and AVIF pictures need a converter",
             InstallCommand.ofThisComputer());
+  }
+
+  static DoctorFinding sounds(String searchPath) throws IOException {
+    return ConverterProgram.find(ConverterProgram.FOR_SOUNDS, searchPath).isEmpty()
+        ? DoctorFinding.warning(
+            SOUNDS, "M4A and Opus clips from phones need a converter", InstallCommand.ofFfmpeg())
+        : DoctorFinding.ok(SOUNDS, "A converter for M4A and Opus is installed");
   }
 
   private PortsCheck ports() {

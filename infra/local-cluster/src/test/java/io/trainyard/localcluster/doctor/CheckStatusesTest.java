@@ -7,6 +7,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaInstallation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,16 @@ class CheckStatusesTest {
                     + program
                     + "; a local cluster downloads Java 17 for Cassandra"));
     assertThat(java("17", folder.resolve("java"), program).status()).isEqualTo(CheckStatus.FAILS);
+  }
+
+  @Test
+  void warnsUntilAConverterOfSoundsIsInstalled() throws IOException {
+    DoctorFinding without = DoctorChecks.sounds(folder.toString());
+    assertThat(without.status()).isEqualTo(CheckStatus.WARNING);
+    assertThat(without.remedy()).containsIgnoringCase("ffmpeg");
+
+    assertThat(Files.createFile(folder.resolve("ffmpeg")).toFile().setExecutable(true)).isTrue();
+    assertThat(DoctorChecks.sounds(folder.toString()).status()).isEqualTo(CheckStatus.OK);
   }
 
   private static DoctorFinding java(String version, Path program, @Nullable Path services) {

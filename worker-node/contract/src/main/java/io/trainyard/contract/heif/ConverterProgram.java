@@ -25,6 +25,9 @@ public record ConverterProgram(Path path) {
       Objects.requireNonNullElse(System.getenv("PATH"), "")
           + (System.getProperty("os.name").startsWith("Mac") ? MAC_FOLDERS : "");
 
+  /** The programs that convert sounds. */
+  public static final List<String> FOR_SOUNDS = List.of("ffmpeg", "ffmpeg.exe", "afconvert");
+
   /** The fastest first. Windows has another convert.exe, which is therefore not named. */
   static final List<String> NAMES =
       List.of("sips", "heif-dec", "heif-convert", "magick", "magick.exe", "convert");

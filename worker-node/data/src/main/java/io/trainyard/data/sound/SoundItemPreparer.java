@@ -33,6 +33,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -48,11 +49,24 @@ final class SoundItemPreparer implements ItemPreparer {
   private static final int LABEL = 3;
   private static final int MAX_NOTES = 5;
 
+  /** An archive may hold this much sound at any size, because silence packs to nearly nothing. */
+  private static final Duration FREE_SOUND = Duration.ofHours(2);
+
+  /** 2 kbit/s, which is less than any format takes for speech. */
+  private static final int BYTES_PER_SECOND = 250;
+
   private final SoundPreparation sound;
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Duration freeSound;
+  private long samplesLeft = Long.MAX_VALUE;
 
   SoundItemPreparer(SoundPreparation sound) {
+    this(sound, FREE_SOUND);
+  }
+
+  SoundItemPreparer(SoundPreparation sound, Duration freeSound) {
     this.sound = sound;
+    this.freeSound = freeSound;
   }
 
   @Override
@@ -162,6 +176,8 @@ final class SoundItemPreparer implements ItemPreparer {
       start = in.readNBytes(2);
     }
     if (Arrays.equals(start, new byte[] {'P', 'K'})) {
+      long seconds = freeSound.toSeconds() + Files.size(file.path()) / BYTES_PER_SECOND;
+      samplesLeft = seconds * SoundPreparation.RATE;
       try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
         readArchive(zip, classes, sink);
       }
@@ -213,6 +229,7 @@ final class SoundItemPreparer implements ItemPreparer {
     WindowStream windows =
         new WindowStream(
             window -> {
+              count(window);
               String from = seconds(window.from());
               String to = seconds(window.to());
               String name = window.whole() ? file : file + ", " + from + " to " + to + " s";
@@ -233,6 +250,15 @@ final class SoundItemPreparer implements ItemPreparer {
     }
     if (windows.count() > 1) {
       notes.add(ImportNote.SOUND_WINDOWS.sentence(seconds(sound.samples())));
+    }
+  }
+
+  /** So a zip bomb costs no more than a large upload. */
+  private void count(Window window) {
+    samplesLeft -= window.samples().length;
+    if (samplesLeft < 0) {
+      throw DatasetErrors.invalidFile(
+          "The archive unpacks to far more sound than recordings of its size do. Send its files in several parts.");
     }
   }
 

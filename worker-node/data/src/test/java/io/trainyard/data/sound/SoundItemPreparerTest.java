@@ -18,6 +18,7 @@ import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -97,6 +98,21 @@ class SoundItemPreparerTest {
             "file from to label",
             "The clip is no sound file of a known format.",
             "dog/1.wav 0 1 dog");
+  }
+
+  @Test
+  void refusesAnArchiveOfFarMoreSoundThanItsSizeExplains() throws IOException {
+    SoundItemPreparer strict =
+        new SoundItemPreparer(new SoundPreparation(16_000, null), Duration.ZERO);
+    Lines lines = new Lines(new ArrayList<>());
+
+    strict.read(
+        new ClipFolder(folder).clip("1.wav", Tones.of(441.3, 30)).zip(), folder, List.of(), lines);
+    assertThat(lines.all()).hasSize(31);
+
+    DatasetFile silence = new ClipFolder(folder).clip("1.wav", new float[30 * 16_000]).zip();
+    assertThatThrownBy(() -> strict.read(silence, folder, List.of(), lines))
+        .hasMessageContaining("far more sound");
   }
 
   private List<String> read(DatasetFile file) throws IOException {

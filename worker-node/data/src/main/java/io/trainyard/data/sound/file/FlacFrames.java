@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.UnsupportedEncodingException;
 import org.jflac.FLACDecoder;
 import org.jflac.FrameListener;
 import org.jflac.frame.Frame;
@@ -34,7 +35,7 @@ final class FlacFrames implements Frames {
     decoder.addFrameListener(new EndAtDamage());
     info = decoder.readStreamInfo();
     if (info.getBitsPerSample() > MAX_BITS) {
-      throw new IOException("a FLAC file of " + info.getBitsPerSample() + " bits");
+      throw new UnsupportedEncodingException("a FLAC file of " + info.getBitsPerSample() + " bits");
     }
   }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.io.UnsupportedEncodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,6 @@ public final class SoundFile {
   /** Floats may overshoot, but not like whole numbers that were never scaled. */
   private static final float MAX_VALUE = 100;
 
-  private static final List<String> CONVERTERS = List.of("ffmpeg", "ffmpeg.exe", "afconvert");
   private static final Duration CONVERSION_TIME = Duration.ofMinutes(2);
 
   private final Pieces pieces;
@@ -77,7 +77,8 @@ public final class SoundFile {
         throw new UnreadableSoundException(ImportNote.FAULT_NO_SOUND);
       }
       if (!file.decode(format.get(), in)) {
-        file.convert(source, format.get(), ConverterProgram.find(CONVERTERS, searchPath));
+        file.convert(
+            source, format.get(), ConverterProgram.find(ConverterProgram.FOR_SOUNDS, searchPath));
       }
     } catch (ZipException | EOFException e) {
       throw new UnreadableSoundException(ImportNote.FAULT_CUT_OFF);
@@ -134,6 +135,9 @@ public final class SoundFile {
     }
     try {
       return step.run();
+    } catch (UnsupportedEncodingException e) {
+      LOG.debug("A sound file needs a converter.", e);
+      return null;
     } catch (IOException | RuntimeException e) {
       LOG.debug("A sound file is damaged or of an unknown variant.", e);
       complete = false;

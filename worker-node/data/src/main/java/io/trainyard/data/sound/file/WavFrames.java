@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +56,10 @@ final class WavFrames implements Frames {
           case A_LAW, MU_LAW -> width == 1;
           default -> false;
         };
-    if (!known || channels == 0) {
-      throw new IOException("a WAV file of coding " + coding + " with " + channels + " channels");
+    if (channels == 0) {
+      throw new IOException("a WAV file without channels");
+    } else if (!known) {
+      throw new UnsupportedEncodingException("a WAV file of coding " + coding);
     }
     long size = Integer.toUnsignedLong(chunk.getInt(4));
     sized = size > 0 && size < STREAMED;

@@ -86,6 +86,8 @@ class SoundFileTest {
   void namesTheConverterOnlyWhereItWouldHelp() {
     assertThatThrownBy(() -> Tones.decode("\0\0\0\30ftypM4A ".getBytes(ISO_8859_1)))
         .hasMessageContaining("needs FFmpeg");
+    byte[] adpcm = Tones.wav(new float[8000], 8000).putShort(20, (short) 2).array();
+    assertThatThrownBy(() -> Tones.decode(adpcm)).hasMessageContaining("needs FFmpeg");
     assertThatThrownBy(() -> Tones.decode("#EXTM3U\nother.mp3".getBytes(ISO_8859_1)))
         .hasMessage(ImportNote.FAULT_NO_SOUND.sentence());
     assertThatThrownBy(() -> Tones.decode("RIFF\0\0\0\0WAVEfm".getBytes(ISO_8859_1)))
