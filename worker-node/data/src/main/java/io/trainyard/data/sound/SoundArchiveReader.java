@@ -33,6 +33,7 @@ public final class SoundArchiveReader implements DataReader {
           ReasonCode.CLIPS_WITHOUT_CLASSES,
           true);
 
+  private static final int TEXTS_PER_CLIP = 4;
   private static final Logger LOG = LoggerFactory.getLogger(SoundArchiveReader.class);
 
   private final WithoutSounds others;
@@ -55,15 +56,22 @@ public final class SoundArchiveReader implements DataReader {
     }
     long[] surplus = {0};
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      zip.forEach(
-          (path, entry) -> surplus[0] += CLIPS.isItem().test(path) ? 1 : isRival(path) ? -1 : 0);
+      zip.forEach((path, entry) -> surplus[0] += weight(path));
     }
     return surplus[0] > 0;
   }
 
-  /** Texts do not count, because each clip may have its transcript. */
-  private static boolean isRival(ArchivePath path) {
-    return path.isPicture() || (path.isTable() && !path.ending().equals("txt"));
+  /**
+   * How much a file speaks for sounds. A text counts little against them, because each clip may
+   * have its transcript; but a folder of texts with a stray clip must get the messages about texts.
+   */
+  private static int weight(ArchivePath path) {
+    if (CLIPS.isItem().test(path)) {
+      return TEXTS_PER_CLIP;
+    } else if (path.ending().equals("txt")) {
+      return -1;
+    }
+    return path.isPicture() || path.isTable() ? -TEXTS_PER_CLIP : 0;
   }
 
   @Override

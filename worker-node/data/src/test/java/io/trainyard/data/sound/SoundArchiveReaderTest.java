@@ -188,6 +188,16 @@ class SoundArchiveReaderTest {
   }
 
   @Test
+  void aStrayClipDoesNotHideWhatIsWrongWithTexts() {
+    ClipFolder files = new ClipFolder(folder).clips(1, 0.2, i -> "intro.wav");
+    for (int i = 0; i < 4; i++) {
+      files.file(i % 2 + "/" + i + ".txt", ("a text " + i).getBytes(UTF_8));
+    }
+
+    assertThatThrownBy(files::read).hasMessageContaining("items").message().doesNotContain("clip");
+  }
+
+  @Test
   void takesTagsFromATable() throws IOException {
     String rows =
         IntStream.range(0, 12)
