@@ -43,6 +43,6 @@ public record SearchConclusion(
 
   private static String figure(Ranking.Place run) {
     String value = RoundedEstimate.text(run.estimate().rounded().value(), Locale.US);
-    return Sentences.PLAIN.get("verdict.bar." + run.estimate().metric(), value);
+    return Sentences.PLAIN.get("verdict.bar." + run.estimate().score().metric().word(), value);
   }
 }

@@ -15,7 +15,7 @@ final class TagEvaluator implements Evaluator {
   private static final int BINS = 50;
 
   private final int tags;
-  private final long[] answered = new long[BINS];
+  private final double[] answered = new double[BINS];
   private final double[] right = new double[BINS];
   private final double[] promised = new double[BINS];
   private double allRight;
@@ -50,7 +50,7 @@ final class TagEvaluator implements Evaluator {
 
   @Override
   public EvaluationResult result() {
-    long given = 0;
+    double given = 0;
     double found = 0;
     double expected = 0;
     double bestPromise = 0;

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.TagRates;
+import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -50,6 +52,16 @@ class TagsTest {
         .endsWith("Always giving the most frequent tags has an F1 of 75 %.");
     assertThat(JUDGE.worst(answers).map(one -> JUDGE.describe(one, List.of()).predicted()))
         .containsExactly("red", "red|big", "");
+  }
+
+  @Test
+  void aSearchConcludesWithTheF1() {
+    Estimate estimate = JUDGE.estimate(List.of(answer(1, 0, 1, 0), answer(1, 0, 0, 1)), 2);
+    Ranking ranking =
+        new Ranking(List.of(new Ranking.Place("a", estimate), new Ranking.Place("b", estimate)));
+
+    assertThat(SearchConclusion.of(ranking, "a", "b", false).sentence())
+        .contains("F1 50 % against");
   }
 
   @Test
