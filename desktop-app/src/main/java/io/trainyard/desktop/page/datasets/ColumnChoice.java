@@ -30,9 +30,9 @@ final class ColumnChoice {
       }
     }
     UploadOptions kind =
-        preview.numberLabel() == null
+        kindOf(preview) == LabelKind.CLASSES
             ? UploadOptions.NONE
-            : UploadOptions.of(Map.of("predict", LabelKind.NUMBER.word()));
+            : UploadOptions.of(Map.of("predict", kindOf(preview).word()));
     UploadOptions options = copy(kind, classColumn(preview), uses, texts);
     Horizon horizon = preview.horizon();
     return horizon == null ? options : ForecastChoice.with(options, preview, horizon.steps());
@@ -55,12 +55,19 @@ final class ColumnChoice {
     return copy(options, wasClass ? null : options.label(), uses, texts);
   }
 
-  /** Keeps the label, and reads it as classes or as a number. */
+  /** Keeps the label, and reads it as this kind. */
   static UploadOptions predicting(UploadOptions options, UploadPreview preview, LabelKind kind) {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
     fields.put("predict", kind.word());
     return UploadOptions.of(fields);
+  }
+
+  static LabelKind kindOf(UploadPreview preview) {
+    if (preview.tagLabel() != null) {
+      return LabelKind.TAGS;
+    }
+    return preview.numberLabel() == null ? LabelKind.CLASSES : LabelKind.NUMBER;
   }
 
   static @Nullable String classColumn(UploadPreview preview) {

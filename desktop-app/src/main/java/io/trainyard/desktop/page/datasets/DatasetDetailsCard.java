@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.ConfirmationDialogs;
@@ -110,6 +111,15 @@ final class DatasetDetailsCard {
         .add(
             new ProblemBox(
                 StatusTone.DANGER, message.happened(), texts.get("datasets.failedHint")));
+    String tags = LabelKind.TAGS.word();
+    if (failed.choices("predict").contains(tags)) {
+      buttons
+          .getChildren()
+          .add(
+              Buttons.of(
+                  texts.get("datasets.remedy.LOOKS_LIKE_TAGS"),
+                  () -> viewModel.uploadAgain(failed, "predict", tags)));
+    }
     buttons
         .getChildren()
         .addAll(

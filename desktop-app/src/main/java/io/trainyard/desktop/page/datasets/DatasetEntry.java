@@ -61,10 +61,15 @@ sealed interface DatasetEntry {
 
     /** The columns that could have the classes, if the user has to select one. */
     List<String> classColumns() {
+      return choices("label");
+    }
+
+    /** The values that the refusal offers for an option. */
+    List<String> choices(String option) {
       boolean asked =
           dataset != null
               && failure instanceof TrainyardException refusal
-              && "label".equals(refusal.problem().field());
+              && option.equals(refusal.problem().field());
       List<String> choices = asked ? ((TrainyardException) failure).problem().choices() : null;
       return choices == null ? List.of() : choices;
     }

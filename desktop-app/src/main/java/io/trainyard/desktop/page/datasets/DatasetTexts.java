@@ -28,7 +28,8 @@ record DatasetTexts(Translations texts) {
           view.itemShape(),
           view.learnedColumns(),
           view.textColumns().size(),
-          view.numberLabel() == null ? view.classes() : null);
+          view.numberLabel() == null ? view.classes() : null,
+          view.tagLabel() != null);
     }
     if (entry instanceof DatasetEntry.Staged) {
       return texts.get("datasets.waits");
@@ -50,7 +51,8 @@ record DatasetTexts(Translations texts) {
         preview.itemShape(),
         preview.learnedColumns(),
         textColumns,
-        preview.numberLabel() == null ? preview.balance().size() : null);
+        preview.numberLabel() == null ? preview.balance().size() : null,
+        preview.tagLabel() != null);
   }
 
   private String facts(
@@ -59,14 +61,19 @@ record DatasetTexts(Translations texts) {
       List<Integer> itemShape,
       @Nullable Integer columns,
       int textColumns,
-      @Nullable Integer classes) {
+      @Nullable Integer classes,
+      boolean tags) {
     if (KindViews.of(kind).forecasts()) {
       return texts.get("datasets.forecastFacts");
     }
     String shape = KindViews.of(kind).describeItem(texts, itemShape, columns, textColumns);
     return classes == null
         ? texts.get("datasets.numberFacts", formats().integer(items), shape)
-        : texts.get("datasets.facts", formats().integer(items), shape, classes);
+        : texts.get(
+            tags ? "datasets.tagFacts" : "datasets.facts",
+            formats().integer(items),
+            shape,
+            classes);
   }
 
   String range(NumberLabel label) {

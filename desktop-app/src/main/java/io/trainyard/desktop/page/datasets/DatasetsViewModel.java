@@ -244,10 +244,14 @@ final class DatasetsViewModel {
 
   /** Uploads a table again whose class column was not clear. */
   void selectClass(DatasetEntry.Failed entry, String column) {
+    uploadAgain(entry, "label", column);
+  }
+
+  void uploadAgain(DatasetEntry.Failed entry, String option, String value) {
     NewDataset dataset = entry.dataset();
     if (dataset != null) {
       Map<String, String> fields = dataset.options().fields();
-      fields.put("label", column);
+      fields.put(option, value);
       startUpload(dataset.with(UploadOptions.of(fields)));
     }
   }

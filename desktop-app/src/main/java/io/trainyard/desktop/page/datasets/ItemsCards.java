@@ -13,17 +13,15 @@ final class ItemsCards extends VBox {
   private final DatasetSamplesView samples;
   private final ClassBalanceBars balance;
   private final TitledCard samplesCard;
-  private final TitledCard balanceCard;
+  private final Translations texts;
 
   ItemsCards(Translations texts) {
     super(16);
+    this.texts = texts;
     samples = new DatasetSamplesView(texts);
     balance = new ClassBalanceBars(texts);
     samplesCard = new TitledCard(texts.get("datasets.samplesTitle"), samples.node());
-    balanceCard = new TitledCard(texts.get("datasets.balance"), balance.node());
-    balanceCard.note().setText(texts.get("datasets.balanceNote"));
-    balanceCard.managedProperty().bind(balanceCard.visibleProperty());
-    getChildren().addAll(samplesCard, balanceCard);
+    getChildren().add(samplesCard);
     setMinHeight(USE_PREF_SIZE);
   }
 
@@ -31,15 +29,27 @@ final class ItemsCards extends VBox {
     samplesCard.note().setText(note);
   }
 
-  /** Takes what {@link DatasetSamplesView#show} takes. */
-  void show(List<String> columns, List<ItemSample> items, String label, List<ClassCount> classes) {
-    samples.show(columns, items, label, classes);
+  /** Takes what {@link DatasetSamplesView#show} takes. Samples cannot be sorted by their tags. */
+  void show(
+      List<String> columns,
+      List<ItemSample> items,
+      String label,
+      List<ClassCount> classes,
+      boolean tags) {
+    samples.show(columns, items, label, tags ? List.of() : classes);
     balance.show(classes);
-    balanceCard.setVisible(!classes.isEmpty() && !KindViews.areDrawn(items));
+    getChildren().retainAll(samplesCard);
+    if (!classes.isEmpty() && (tags || !KindViews.areDrawn(items))) {
+      TitledCard card =
+          new TitledCard(
+              texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance.node());
+      card.note().setText(texts.get(tags ? "datasets.tagBalanceNote" : "datasets.balanceNote"));
+      getChildren().add(card);
+    }
   }
 
   void clear() {
     samples.clear();
-    balanceCard.setVisible(false);
+    getChildren().retainAll(samplesCard);
   }
 }

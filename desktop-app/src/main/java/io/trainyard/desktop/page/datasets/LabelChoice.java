@@ -20,8 +20,8 @@ import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which column of an uploaded table is predicted, and whether as classes, as a number or for the
- * next steps.
+ * Which column of an uploaded table is predicted, and whether as classes, as a number, as tags or
+ * for the next steps.
  */
 final class LabelChoice {
   private static final double COLUMN_WIDTH = 220;
@@ -122,7 +122,7 @@ final class LabelChoice {
     if (preview.horizon() != null) {
       return null;
     }
-    return preview.numberLabel() == null ? LabelKind.CLASSES : LabelKind.NUMBER;
+    return ColumnChoice.kindOf(preview);
   }
 
   private void chosen() {

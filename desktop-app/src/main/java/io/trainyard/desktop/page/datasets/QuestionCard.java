@@ -53,7 +53,7 @@ final class QuestionCard extends VBox {
 
   void show(UploadPreview preview) {
     NumberLabel number = preview.numberLabel();
-    answer.setText(number == null ? classes(preview.balance()) : datasetTexts.range(number));
+    answer.setText(number == null ? classes(preview) : datasetTexts.range(number));
     // The label of a forecast is that of its examples, whose range is not in the table.
     answer.setVisible(preview.horizon() == null);
     warnings.show(preview);
@@ -70,7 +70,8 @@ final class QuestionCard extends VBox {
         .forEach(fault -> faults.getChildren().add(LabelFactory.wrapped(fault, "mono")));
   }
 
-  private String classes(List<ClassCount> classes) {
+  private String classes(UploadPreview preview) {
+    List<ClassCount> classes = preview.balance();
     String names =
         classes.stream()
             .limit(NAMED_CLASSES)
@@ -78,7 +79,7 @@ final class QuestionCard extends VBox {
             .collect(Collectors.joining(", "));
     int more = classes.size() - NAMED_CLASSES;
     return texts.get(
-        "datasets.oneOf",
+        preview.tagLabel() == null ? "datasets.oneOf" : "datasets.anyOf",
         classes.size(),
         more > 0 ? texts.get("datasets.moreValues", names, more) : names);
   }

@@ -32,6 +32,7 @@ final class UploadOptionsPane {
   private final TextField label = new TextField();
   private final CheckBox classes = new CheckBox();
   private final CheckBox number = new CheckBox();
+  private final CheckBox tags = new CheckBox();
   private final CheckBox merge = new CheckBox();
   private final CheckBox noHeader = new CheckBox();
   private final TextField size = new TextField();
@@ -62,8 +63,15 @@ final class UploadOptionsPane {
                 arrow.setIconCode(open ? Material2AL.EXPAND_LESS : Material2AL.EXPAND_MORE));
     classes.setText(texts.get("datasets.reading.classes"));
     number.setText(texts.get("datasets.reading.number"));
-    classes.setOnAction(event -> number.setSelected(false));
-    number.setOnAction(event -> classes.setSelected(false));
+    tags.setText(texts.get("datasets.reading.tags"));
+    List<CheckBox> kinds = List.of(classes, number, tags);
+    kinds.forEach(
+        box ->
+            box.setOnAction(
+                event ->
+                    kinds.stream()
+                        .filter(other -> !other.equals(box))
+                        .forEach(other -> other.setSelected(false))));
     merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
     grey.setText(texts.get("datasets.reading.grey"));
@@ -77,6 +85,7 @@ final class UploadOptionsPane {
             label,
             classes,
             number,
+            tags,
             merge,
             noHeader,
             series,
@@ -94,7 +103,7 @@ final class UploadOptionsPane {
   private Node seriesOptions() {
     series.setText(texts.get("datasets.reading.series"));
     series.setId("as-series");
-    Stream.of(classes, number, merge, noHeader, series, grey)
+    Stream.of(classes, number, tags, merge, noHeader, series, grey)
         .forEach(
             box -> {
               box.setWrapText(true);
@@ -146,7 +155,9 @@ final class UploadOptionsPane {
       putIfPresent(
           values,
           "predict",
-          classes.isSelected() ? "classes" : number.isSelected() ? "number" : "");
+          classes.isSelected()
+              ? "classes"
+              : number.isSelected() ? "number" : tags.isSelected() ? "tags" : "");
       putIfPresent(values, "label", label.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {

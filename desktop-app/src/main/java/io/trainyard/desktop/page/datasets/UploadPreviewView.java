@@ -51,7 +51,8 @@ final class UploadPreviewView {
         preview.columns(),
         preview.samples(),
         label,
-        preview.numberLabel() == null ? preview.balance() : List.of());
+        preview.numberLabel() == null ? preview.balance() : List.of(),
+        preview.tagLabel() != null);
     columns.node().setVisible(!preview.tableColumns().isEmpty());
     columns.show(upload);
     save.show(upload);

@@ -29,6 +29,8 @@ record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptions> cha
           case SIMILAR_CLASSES -> options -> with(options, "mergeClasses", "true");
           case NUMBERS_AS_CLASSES ->
               options -> ColumnChoice.predicting(options, preview, LabelKind.NUMBER);
+          case LOOKS_LIKE_TAGS, FILES_LISTED_TWICE ->
+              options -> ColumnChoice.predicting(options, preview, LabelKind.TAGS);
           case FILES_APART -> options -> with(options, "joinFiles", "true");
           case LABEL_GUESSED ->
               options ->

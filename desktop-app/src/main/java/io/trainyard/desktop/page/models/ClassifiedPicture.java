@@ -3,7 +3,9 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
+import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param error why it could not be classified; null if it was
  * @param number the answer of a model that predicts a number
  * @param unfamiliar whether the picture is unlike the training data; null if the model cannot tell
+ * @param tags the answer of a model that predicts tags
  */
 record ClassifiedPicture(
     Path file,
     List<ClassProbability> classes,
     @Nullable String error,
     @Nullable PredictedNumber number,
-    @Nullable Boolean unfamiliar) {
+    @Nullable Boolean unfamiliar,
+    @Nullable PredictedTags tags) {
   /** The unfamiliar and the least certain first, and those that could not be classified last. */
   static final Comparator<ClassifiedPicture> LEAST_CERTAIN_FIRST =
       Comparator.comparingDouble(ClassifiedPicture::certainty)
@@ -40,23 +44,37 @@ record ClassifiedPicture(
         prediction.classes(),
         prediction.error(),
         prediction.number(),
-        prediction.unfamiliar());
+        prediction.unfamiliar(),
+        prediction.tags());
+  }
+
+  static ClassifiedPicture unanswered(Path file, String error) {
+    return new ClassifiedPicture(file, List.of(), error, null, null, null);
+  }
+
+  static String text(PredictedTags tags, Translations texts) {
+    return tags.given().isEmpty()
+        ? texts.get("result.item.noTags")
+        : String.join(", ", tags.given());
   }
 
   private double certainty() {
     if (error != null) {
       return Double.MAX_VALUE;
     }
-    return (classes.isEmpty() ? 1 : classes.get(0).probability()) - (isUnfamiliar() ? 2 : 0);
+    double best = classes.isEmpty() ? 1 : classes.get(0).probability();
+    return (tags == null ? best : tags.probability()) - (isUnfamiliar() ? 2 : 0);
   }
 
   boolean isUnfamiliar() {
     return Boolean.TRUE.equals(unfamiliar);
   }
 
-  /** The most probable class; empty text without one. */
-  String label() {
-    return classes.isEmpty() ? "" : classes.get(0).label();
+  /** The most probable class if there is one, or the given tags. */
+  List<String> labels() {
+    return tags != null
+        ? tags.given()
+        : classes.stream().limit(1).map(ClassProbability::label).toList();
   }
 
   /** Its line in a CSV file with so many columns; without an answer, only the file is named. */
@@ -65,7 +83,12 @@ record ClassifiedPicture(
     if (error != null) {
       cells.addAll(Collections.nCopies(columns - 1, ""));
     } else {
-      cells.addAll(number == null ? List.of(label(), classes.get(0).shortText()) : number.cells());
+      cells.addAll(
+          tags != null
+              ? tags.cells(classes)
+              : number == null
+                  ? List.of(classes.get(0).label(), classes.get(0).shortText())
+                  : number.cells());
       cells.add(Remarks.cell(unfamiliar));
     }
     return cells;

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
@@ -145,12 +146,16 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
     if (item.error() != null) {
       return texts.get("models.noAnswer");
     }
+    PredictedTags tags = item.tags();
+    if (tags != null) {
+      return ClassifiedPicture.text(tags, texts);
+    }
     return number == null
         ? text(item.classes().get(0), texts)
         : texts.formats().amount(number.value());
   }
 
-  /** What is wrong, the range of a number, or the next class. */
+  /** What is wrong, the range of a number, or the next class or tag. */
   private static String second(ClassifiedPicture item, Translations texts) {
     PredictedNumber number = item.number();
     LocalFormats formats = texts.formats();
@@ -162,7 +167,8 @@ final class ClassifiedPictureCell extends GridCell<ClassifiedPicture> {
       return texts.get(
           "models.between", formats.amount(number.low()), formats.amount(number.high()));
     }
-    return item.classes().size() > 1 ? text(item.classes().get(1), texts) : "";
+    int given = item.labels().size();
+    return item.classes().size() > given ? text(item.classes().get(given), texts) : "";
   }
 
   private static String text(ClassProbability one, Translations texts) {

@@ -39,6 +39,7 @@ final class ClassifiedPicturesCard {
   private final TitledCard card;
   private final GridView<ClassifiedPicture> grid;
   private boolean ofPictures;
+  private boolean ofTags;
 
   /**
    * Creates the card.
@@ -133,19 +134,20 @@ final class ClassifiedPicturesCard {
   }
 
   /** Shows the title with the name of the model. */
-  void show(ModelRow model, boolean pictures) {
+  void show(ModelRow model, boolean pictures, boolean tags) {
+    ofTags = tags;
     ofPictures = pictures;
     card.note().setText(model.name());
-    filter.setValue(texts.get("models.allClasses"));
+    showClasses();
+    filter.setValue(everything());
     applyFilter();
   }
 
   private void showClasses() {
-    String all = texts.get("models.allClasses");
+    String all = everything();
     List<String> classes =
         viewModel.pictures().stream()
-            .map(ClassifiedPicture::label)
-            .filter(label -> !label.isEmpty())
+            .flatMap(picture -> picture.labels().stream())
             .distinct()
             .sorted()
             .toList();
@@ -165,8 +167,8 @@ final class ClassifiedPicturesCard {
 
   private void applyFilter() {
     String label = filter.getValue();
-    boolean all = label == null || label.equals(texts.get("models.allClasses"));
-    shown.setPredicate(picture -> all || picture.label().equals(label));
+    boolean all = label == null || label.equals(everything());
+    shown.setPredicate(picture -> all || picture.labels().contains(label));
   }
 
   private void showSummary() {
@@ -175,5 +177,9 @@ final class ClassifiedPicturesCard {
     String count =
         waiting ? texts.get("models.asking") : texts.get("models.leastCertain", shown.size());
     summary.setText(error.isEmpty() ? count : error);
+  }
+
+  private String everything() {
+    return texts.get(ofTags ? "models.allTags" : "models.allClasses");
   }
 }

@@ -4,8 +4,10 @@ import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
@@ -20,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -107,8 +110,14 @@ final class ClassifiedPicturesViewModel {
   /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
   String csv() {
     boolean numbers = pictures.stream().anyMatch(picture -> picture.number() != null);
+    Stream<String> tags =
+        pictures.stream()
+            .filter(picture -> picture.tags() != null)
+            .limit(1)
+            .flatMap(picture -> PredictedTags.inOrder(picture.classes()))
+            .map(ClassProbability::label);
     List<String> columns = new ArrayList<>(List.of("file"));
-    columns.addAll(numbers ? PredictedNumber.COLUMNS : List.of("prediction", "probability"));
+    columns.addAll(numbers ? PredictedNumber.COLUMNS : PredictedTags.columns(tags));
     columns.add(Remarks.UNFAMILIAR);
     return pictures.stream()
         .sorted(Comparator.comparing(ClassifiedPicture::file))
@@ -145,8 +154,7 @@ final class ClassifiedPicturesViewModel {
       return answer;
     }
     error.set(answer.file().getFileName() + " " + new ImportNoteTexts(texts).of(note.get()) + ".");
-    return new ClassifiedPicture(
-        answer.file(), List.of(), texts.get("models.noConverter"), null, null);
+    return ClassifiedPicture.unanswered(answer.file(), texts.get("models.noConverter"));
   }
 
   /** If a whole request is refused, asks about each file alone to find the one to blame. */
@@ -164,7 +172,7 @@ final class ClassifiedPicturesViewModel {
         throw e;
       } else if (batch.size() == 1) {
         String error = FailureMessage.happened(texts, e.problem());
-        return List.of(new ClassifiedPicture(batch.get(0), List.of(), error, null, null));
+        return List.of(ClassifiedPicture.unanswered(batch.get(0), error));
       }
       return batch.stream().flatMap(file -> classify(runId, List.of(file)).stream()).toList();
     }

@@ -66,7 +66,7 @@ final class FileAnswers {
       tableCard.start(model, details, whole.path());
     } else if (files instanceof GivenFiles.Items items) {
       pictures.start(model, items.files());
-      picturesCard.show(model, items.thumbnails());
+      picturesCard.show(model, items.thumbnails(), !details.tags().isEmpty());
       node.getChildren().setAll(picturesCard.node());
     } else {
       tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.kind.ModelItems;
@@ -28,6 +29,13 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
 
   boolean predictsNumber() {
     return inputs != null && NumberLabel.of(inputs.anyPreparation()) != null;
+  }
+
+  /** Empty unless the label is tags. */
+  List<String> tags() {
+    return inputs == null || TagLabel.of(inputs.anyPreparation()) == null
+        ? List.of()
+        : inputs.labels();
   }
 
   boolean containsHistory() {

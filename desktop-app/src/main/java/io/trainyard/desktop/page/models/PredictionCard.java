@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.PredictedNumber;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.Estimate;
@@ -136,7 +137,8 @@ final class PredictionCard extends VBox {
     PredictionState state = prediction.state().get();
     List<ClassAccuracy> classes =
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
-    verdict.setText(new ClassAccuracyTexts(texts).problem(classes));
+    boolean tags = prediction.details().get().filter(one -> !one.tags().isEmpty()).isPresent();
+    verdict.setText(tags ? "" : new ClassAccuracyTexts(texts).problem(classes));
     answer.setText("");
     source.setText("");
     bars.setVisible(false);
@@ -153,7 +155,8 @@ final class PredictionCard extends VBox {
       bars.setVisible(true);
       hint.setText(
           texts.get(
-              "models.accuracyByClass", classes.stream().mapToLong(ClassAccuracy::items).sum()));
+              tags ? "models.recallByTag" : "models.accuracyByClass",
+              classes.stream().mapToLong(ClassAccuracy::items).sum()));
     }
     awaitAnswer();
   }
@@ -161,8 +164,11 @@ final class PredictionCard extends VBox {
   private void showAnswer(Prediction result) {
     PredictedNumber number = result.number();
     LocalFormats formats = texts.formats();
+    PredictedTags tags = result.tags();
     String value =
-        number == null ? result.classes().get(0).label() : formats.amount(number.value());
+        tags != null
+            ? ClassifiedPicture.text(tags, texts)
+            : number == null ? result.classes().get(0).label() : formats.amount(number.value());
     answer.setText(
         prediction
             .details()
@@ -175,6 +181,9 @@ final class PredictionCard extends VBox {
       bars.show(
           result, prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES);
       bars.setVisible(true);
+      if (tags != null) {
+        hint.setText(texts.get("models.tagsHint"));
+      }
     } else {
       hint.setText(
           texts.get("models.number", formats.amount(number.low()), formats.amount(number.high())));

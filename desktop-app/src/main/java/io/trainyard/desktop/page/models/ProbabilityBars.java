@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.control.LabelFactory;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -23,7 +25,6 @@ import javafx.scene.layout.Priority;
 final class ProbabilityBars extends GridPane {
   static final int MAX_CLASSES = 10;
 
-  private static final int NONE = -1;
   private static final double MIN_METER_WIDTH = 16;
 
   private final LocalFormats formats;
@@ -41,7 +42,9 @@ final class ProbabilityBars extends GridPane {
   /** Reuses the rows, so that the layout stays stable while the user draws. */
   void show(Prediction prediction, int maxClasses) {
     List<ClassProbability> classes = prediction.classes().stream().limit(maxClasses).toList();
-    show(mostProbable(classes), classes.get(0).index());
+    PredictedTags tags = prediction.tags();
+    List<String> best = tags == null ? List.of(classes.get(0).label()) : tags.given();
+    show(mostProbable(classes), one -> best.contains(one.label()));
   }
 
   /** Shows the accuracy of the classes that the model recognises worst. */
@@ -53,10 +56,10 @@ final class ProbabilityBars extends GridPane {
             .mapToObj(
                 i -> new ClassProbability(i, classes.get(i).name(), classes.get(i).accuracy()))
             .toList();
-    show(shown, NONE);
+    show(shown, one -> false);
   }
 
-  private void show(List<ClassProbability> shown, int best) {
+  private void show(List<ClassProbability> shown, Predicate<ClassProbability> best) {
     while (bars.size() < shown.size()) {
       Bar bar = new Bar();
       addRow(bars.size(), bar.name, bar.meter, bar.share);
@@ -67,7 +70,7 @@ final class ProbabilityBars extends GridPane {
       getChildren().removeAll(bar.name, bar.meter, bar.share);
     }
     for (int i = 0; i < shown.size(); i++) {
-      bars.get(i).show(shown.get(i), shown.get(i).index() == best);
+      bars.get(i).show(shown.get(i), best.test(shown.get(i)));
     }
   }
 

@@ -25,10 +25,15 @@ record AssessedItemTexts(Translations texts) {
         place.index() + 1);
   }
 
+  /** Only tags can be empty. */
+  String label(String text) {
+    return text.isEmpty() ? texts.get("result.item.noTags") : text;
+  }
+
   String answer(AssessedItem item) {
     Double probability = item.probability();
     return probability == null
-        ? item.predicted()
+        ? label(item.predicted())
         : item.predicted() + " · " + texts.formats().percent(probability);
   }
 }

@@ -39,7 +39,8 @@ final class AssessedPictures extends ScrollPane {
     VBox facts =
         new VBox(
             1,
-            LabelFactory.wrapped(texts.get("result.item.labelled", item.actual()), "note-text"),
+            LabelFactory.wrapped(
+                texts.get("result.item.labelled", words.label(item.actual())), "note-text"),
             LabelFactory.wrapped(texts.get("result.item.answered", words.answer(item)), "strong"));
     facts.setPrefWidth(TEXT_WIDTH);
     if (!item.similar().isEmpty()) {

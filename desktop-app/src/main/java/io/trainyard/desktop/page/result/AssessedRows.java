@@ -23,7 +23,7 @@ final class AssessedRows extends TextTable<AssessedItem> {
     getItems().setAll(items);
     getColumns().clear();
     addColumn(texts.get("result.item.place"), item -> words.place(item.place()));
-    addColumn(texts.get("result.item.label"), AssessedItem::actual);
+    addColumn(texts.get("result.item.label"), item -> words.label(item.actual()));
     addColumn(texts.get("result.item.answer"), words::answer);
     items.stream()
         .flatMap(item -> cells(item).keySet().stream())

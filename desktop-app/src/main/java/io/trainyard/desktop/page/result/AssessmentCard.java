@@ -5,6 +5,7 @@ import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
@@ -135,8 +136,10 @@ final class AssessmentCard {
 
   private void showClasses(RunView run, Assessment assessment) {
     boolean hasClasses = offer(Tab.CLASSES, !assessment.classes().isEmpty());
-    classes.show(assessment.classes());
-    offer(Tab.CONFUSION, hasClasses && confusion.show(run, assessment));
+    boolean tags = run.scoreMetric() == ScoreMetric.F1;
+    button(Tab.CLASSES).setText(texts.get(tags ? "result.tab.tags" : "result.tab.classes"));
+    classes.show(assessment.classes(), tags);
+    offer(Tab.CONFUSION, hasClasses && !tags && confusion.show(run, assessment));
   }
 
   void showItems(Assessment assessment) {

@@ -43,6 +43,11 @@ final class BarList extends ScrollPane {
     grid.addRow(row, cells);
   }
 
+  /** Adds cells to the last line. */
+  void extend(Node... cells) {
+    grid.addRow(grid.getRowCount() - 1, cells);
+  }
+
   static Node bar(double share) {
     ProgressMeter meter = new ProgressMeter();
     meter.show(share);

@@ -12,12 +12,15 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/** Recall and precision of each class, the lowest recall first. Use it on the JavaFX thread. */
+/**
+ * Recall and precision of each class or tag, the lowest recall first. Use it on the JavaFX thread.
+ */
 final class ClassFiguresView {
   private static final int MAX_CLASSES = 100;
 
   private final Translations texts;
   private final BarList list = new BarList();
+  private boolean tags;
 
   ClassFiguresView(Translations texts) {
     this.texts = texts;
@@ -27,15 +30,21 @@ final class ClassFiguresView {
     return list;
   }
 
-  void show(List<ClassFigures> classes) {
-    list.begin(texts.get("result.classes.hint"));
+  void show(List<ClassFigures> classes, boolean ofTags) {
+    tags = ofTags;
+    list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
     list.add(
-        heading("class"),
+        heading(tags ? "tag" : "class"),
         heading("recall"),
         new Region(),
         heading("precision"),
         new Region(),
         BarList.figure(texts.get("result.classes.found"), "caption"));
+    if (tags) {
+      list.extend(
+          BarList.figure(texts.get("result.classes.threshold"), "caption"),
+          BarList.figure(texts.get("result.classes.sureness"), "caption"));
+    }
     classes.stream()
         .sorted(
             Comparator.comparing(
@@ -59,6 +68,9 @@ final class ClassFiguresView {
             ? BarList.figure(texts.get("result.classes.never"), "caption", "warning-text")
             : BarList.figure(
                 texts.get("result.classes.items", one.correct(), one.items()), "caption"));
+    if (tags) {
+      list.extend(percent(one.threshold()), percent(one.sureness()));
+    }
   }
 
   private Label percent(@Nullable Double share) {

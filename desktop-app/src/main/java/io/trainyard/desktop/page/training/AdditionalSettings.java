@@ -99,6 +99,10 @@ final class AdditionalSettings {
     if (one == HyperparameterCatalog.CLASS_WEIGHTS && known.numberLabel() != null) {
       return false;
     }
+    if (known.tagLabel() != null
+        && (one == HyperparameterCatalog.CLASS_WEIGHTS || one == HyperparameterCatalog.TREES)) {
+      return false;
+    }
     return switch (one.group()) {
       case AUGMENTATION -> KindViews.of(known.kind()).offersAugmentation();
       case STOPPING -> known.validationItems() > 0;

@@ -198,7 +198,9 @@ final class DatasetChoice {
     return texts.get(
         dataset.synthetic()
             ? "training.syntheticFacts"
-            : dataset.numberLabel() == null ? "training.facts" : "training.numberFacts",
+            : dataset.tagLabel() != null
+                ? "training.tagFacts"
+                : dataset.numberLabel() == null ? "training.facts" : "training.numberFacts",
         items,
         shape,
         dataset.classes());

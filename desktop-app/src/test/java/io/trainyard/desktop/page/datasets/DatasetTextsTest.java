@@ -24,4 +24,16 @@ class DatasetTextsTest {
     assertThat(words.facts(upload.preview())).contains(" 2 inputs");
     assertThat(words.previewNotes(upload)).anyMatch(line -> line.contains("all items in turn"));
   }
+
+  @Test
+  void tagsAreNotCalledClasses() throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.UPLOAD_STAGE).orElseThrow());
+    json.withObjectProperty("preview")
+        .putObject("tagLabel")
+        .put("column", "a")
+        .put("separator", "|");
+
+    assertThat(words.facts(Json.read(Json.bytes(json), StagedUpload.class).preview()))
+        .endsWith(" tags");
+  }
 }

@@ -70,7 +70,8 @@ final class FakeDatasetApi implements DatasetApi {
             null,
             null,
             null,
-            steps == null ? null : new Horizon(steps, "day")));
+            steps == null ? null : new Horizon(steps, "day"),
+            null));
   }
 
   private static ColumnUse use(ColumnPreview column, String label, UploadOptions options) {

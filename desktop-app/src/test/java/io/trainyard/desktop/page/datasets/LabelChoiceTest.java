@@ -77,8 +77,8 @@ class LabelChoiceTest {
               viewModel.show(api.staged);
               Node node = new LabelChoice(viewModel, ENGLISH).node();
               ComboBox<?> kind = (ComboBox<?>) node.lookup("#label-kind");
-              String forecast = String.valueOf(kind.getItems().get(2));
-              kind.getSelectionModel().select(2);
+              String forecast = String.valueOf(kind.getItems().get(3));
+              kind.getSelectionModel().select(3);
               tasks.doAll();
               viewModel.show(api.staged);
               TextField steps = (TextField) node.lookup("#horizon");
@@ -97,6 +97,28 @@ class LabelChoiceTest {
     assertThat(api.requests.get(0)).contains("horizon=8", "label=survived");
     assertThat(api.requests.get(1)).contains("horizon=30");
     assertThat(api.requests.get(2)).contains("predict=number").doesNotContain("horizon");
+  }
+
+  @Test
+  void tagsAreAnAnswerAndTheRemedyOfTheirNote() throws Exception {
+    WindowThread.get(
+        () -> {
+          viewModel.show(api.staged);
+          ComboBox<?> kind =
+              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).node().lookup("#label-kind");
+          kind.getSelectionModel().select(2);
+          tasks.doAll();
+          String note = ImportNote.LOOKS_LIKE_TAGS.sentence("survived", "a|b");
+          viewModel.undo();
+          tasks.doAll();
+          viewModel.apply(WarningRemedy.of(note, api.staged.preview()).orElseThrow());
+          tasks.doAll();
+          return kind;
+        });
+
+    assertThat(api.requests)
+        .extracting(request -> request.contains("predict=tags"))
+        .containsExactly(true, false, true);
   }
 
   /** Returns the column that is shown after the master's answer. */

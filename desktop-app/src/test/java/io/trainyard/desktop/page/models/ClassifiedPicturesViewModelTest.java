@@ -99,4 +99,16 @@ class ClassifiedPicturesViewModelTest {
 
     assertThat(pictures.error().get()).isEqualTo("No master answers.");
   }
+
+  @Test
+  void aPictureWithoutTagsIsNotGivenTheLikeliest() {
+    pictures.start(model, List.of(Path.of("untagged.png")));
+    tasks.doAll();
+
+    assertThat(pictures.pictures().get(0).labels()).isEmpty();
+    assertThat(pictures.csv().lines())
+        .containsExactly(
+            "file,probability_sea,probability_sun,prediction,probability,unfamiliar",
+            "untagged.png,0.1,0.2,,0.72,");
+  }
 }

@@ -15,6 +15,7 @@ import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -95,6 +96,26 @@ final class FakeModelApi implements ModelApi {
     requests.add("predict " + runId + " " + row);
     check();
     Prediction answer = predict(runId, new byte[0]);
+    if (row.get("tags") instanceof String tags) {
+      List<String> given = tags.isEmpty() ? List.of() : List.of(tags.split(" ", -1));
+      return new Prediction(
+          runId,
+          null,
+          ModelType.MLP,
+          Prediction.Stage.FINAL,
+          "b",
+          1,
+          1,
+          answer.classes(),
+          null,
+          1,
+          true,
+          null,
+          null,
+          null,
+          null,
+          new PredictedTags(given, 0.5));
+    }
     return "abc".equals(row.get("age"))
         ? answer.withNotes(
             List.of(ImportNote.CELL_UNREADABLE.sentence("age", "abc", "a number", "28")))
@@ -113,6 +134,21 @@ final class FakeModelApi implements ModelApi {
                 String error =
                     "The picture " + ImportNote.FAULT_NO_CONVERTER.sentence("get it") + ".";
                 return new ItemPrediction(name, List.of(), null, error);
+              }
+              if (name.startsWith("untagged")) {
+                List<ClassProbability> all =
+                    List.of(
+                        new ClassProbability(1, "sun", 0.2), new ClassProbability(0, "sea", 0.1));
+                return new ItemPrediction(
+                    name,
+                    all,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    new PredictedTags(List.of(), 0.72));
               }
               double best = Double.parseDouble("0." + name.replaceAll("\\D", ""));
               return new ItemPrediction(

@@ -83,6 +83,30 @@ class PredictionCardTest {
     assertThat(names.get(1)).startsWith("mnist-small").endsWith("2");
   }
 
+  @Test
+  void theAnswerIsTheGivenTagsAndNotTheLikeliest() throws Exception {
+    ModelRow row =
+        ModelRow.of(
+                List.of(FakeModelApi.model("a", ModelType.MLP, 0.97)), List.of(), DatasetNames.NONE)
+            .get(0);
+    PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
+    onWindow(
+        () -> {
+          PredictionCard card =
+              new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+          new Scene(card).getRoot().applyCss();
+          prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", "1 2"))));
+          held.doAll();
+          assertThat(words(card)).contains("1, 2");
+          assertThat(card.lookupAll(".class-share.best")).hasSize(2);
+
+          prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", ""))));
+          held.doAll();
+          assertThat(words(card)).contains("no tags");
+          return card;
+        });
+  }
+
   /** The name as it is drawn, perhaps shortened. */
   private String shownName(String run, double width) {
     PredictionCard card = card(run);

@@ -1,0 +1,34 @@
+package io.trainyard.desktop.page.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import org.junit.jupiter.api.Test;
+
+class ClassFiguresViewTest {
+  @Test
+  void aTagHasItsThresholdAndSureness() throws Exception {
+    WindowThread.start();
+    List<String> words =
+        WindowThread.get(
+            () -> {
+              ClassFiguresView view = new ClassFiguresView(new Translations(Language.ENGLISH));
+              view.show(
+                  List.of(new ClassFigures("red", 10, 8, 16, 0.5, 0.8).ofTag(0.37, 0.61)), true);
+              return ((ScrollPane) view.node())
+                  .getContent().lookupAll(".label").stream()
+                      .map(label -> ((Label) label).getText())
+                      .toList();
+            });
+
+    assertThat(words)
+        .contains("Tag", "Threshold", "Sureness")
+        .anyMatch(word -> word.startsWith("37"));
+  }
+}
