@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.BracketedNote;
 import io.trainyard.data.table.column.ColumnDetection;
@@ -49,6 +50,8 @@ final class TableWarnings {
     boolean decimalsClear =
         ColumnDetection.areDecimalsClear(table.layout(), table.profiles(), options);
     columns.stream()
+        // Tags are not compared cell by cell.
+        .filter(column -> column.index() != label.index() || options.predict() != LabelKind.TAGS)
         .flatMap(column -> ColumnWarnings.of(column, decimalsClear).stream())
         .limit(COLUMNS_NAMED)
         .forEach(warnings::add);

@@ -22,7 +22,8 @@ public final class TagCells {
   /**
    * Returns the different tags in their order; none for an empty cell or one such as NA.
    *
-   * @param separator counts outside of lists; {@link TagLabel#JOINER} always does
+   * @param separator counts outside of lists, as does a line break; {@link TagLabel#JOINER} always
+   *     does
    */
   public static List<String> parse(String cell, String separator) {
     String text = strip(cell);
@@ -32,7 +33,7 @@ public final class TagCells {
     String joined =
         isList(text)
             ? String.join(TagLabel.JOINER, items(text.substring(1, text.length() - 1)))
-            : text.replace(separator, TagLabel.JOINER);
+            : text.replace(separator, TagLabel.JOINER).replace("\n", TagLabel.JOINER);
     return split(joined).stream()
         .map(TagCells::strip)
         .filter(tag -> !tag.isEmpty())

@@ -85,10 +85,14 @@ public record TagSurvey(String column, Collection<String> cells) {
   private String separator() {
     long commas = cellsWith(",");
     long semicolons = cellsWith(";");
-    if (STRAY * cellsWith(TagLabel.JOINER) >= Math.max(commas, semicolons)) {
+    if (isNoStray(cellsWith(TagLabel.JOINER), Math.max(commas, semicolons))) {
       return TagLabel.JOINER;
     }
-    return STRAY * semicolons >= commas ? ";" : ",";
+    return isNoStray(semicolons, commas) ? ";" : ",";
+  }
+
+  private static boolean isNoStray(long cells, long others) {
+    return cells >= others || (cells > 1 && STRAY * cells >= others);
   }
 
   private long cellsWith(String mark) {

@@ -159,4 +159,16 @@ class TaggedTablesTest {
     assertThatThrownBy(() -> tables.read(table(20, i -> "t" + i % 2), TAGS))
         .hasMessageContaining("Which column has the tags?");
   }
+
+  @Test
+  void spellingsAreOneTagOnlyOnRequest() throws IOException {
+    String text = table(60, i -> List.of("red", "Red", "big|red|Red").get(i % 3));
+    try (ParsedDataset apart = tables.read(text, TAGS, "label=kinds");
+        ParsedDataset merged = tables.read(text, TAGS, "label=kinds", "mergeClasses=true")) {
+      assertThat(apart.warnings())
+          .containsExactly(ImportNote.SIMILAR_CLASSES.sentence("Red / red"));
+      assertThat(merged.balance().counts())
+          .containsExactly(new ClassCount("big", 20, 0), new ClassCount("red", 60, 0));
+    }
+  }
 }

@@ -104,8 +104,9 @@ class TagCellsTest {
 
   @Test
   void theRarerMarkMayBeTheSeparator() {
-    assertThat(survey("Smith, J; Doe, A/Smith, J/Doe, A").label().separator()).isEqualTo(";");
-    assertThat(survey("a,b/".repeat(30) + "a,x;y").label().separator()).isEqualTo(",");
+    assertThat(survey("Smith, J; Doe, A/Doe, A; Fox, B/Smith, J/Doe, A").label().separator())
+        .isEqualTo(";");
+    assertThat(survey("a,b/b,c/a,x;y").label().separator()).isEqualTo(",");
   }
 
   private static TagSurvey survey(String cells) {
@@ -117,5 +118,10 @@ class TagCellsTest {
         .ints(random.nextInt(8), 0, letters.length())
         .mapToObj(at -> letters.substring(at, at + 1))
         .collect(Collectors.joining());
+  }
+
+  @Test
+  void aCellOfASpreadsheetMayHaveALineForEachTag() {
+    assertThat(TagCells.parse("a\r\nb", "|")).containsExactly("a", "b");
   }
 }
