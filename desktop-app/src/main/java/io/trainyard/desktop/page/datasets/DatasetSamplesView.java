@@ -4,6 +4,7 @@ import static io.trainyard.desktop.kind.ItemDrawing.TILE_HEIGHT;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
@@ -41,7 +42,7 @@ final class DatasetSamplesView {
    * Shows the samples.
    *
    * @param label the name of the column to predict
-   * @param classes empty if the label is a number
+   * @param classes empty if the label is a number or tags
    */
   void show(
       List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
@@ -50,7 +51,7 @@ final class DatasetSamplesView {
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
       samples.forEach(
-          one -> tiles.getChildren().add(new VBox(tile(one), LabelFactory.caption(one.label()))));
+          one -> tiles.getChildren().add(new VBox(tile(one), LabelFactory.caption(caption(one)))));
       content.getChildren().setAll(tiles);
     } else {
       Map<String, List<ItemSample>> byClass =
@@ -65,6 +66,13 @@ final class DatasetSamplesView {
                   .toList());
       showOthers(classes.stream().filter(one -> !byClass.containsKey(one.name())).toList());
     }
+  }
+
+  /** A number, or a line for each tag, so that the tiles keep their width. */
+  private String caption(ItemSample sample) {
+    return sample.label().isEmpty()
+        ? texts.get("result.item.noTags")
+        : sample.label().replace(TagLabel.JOINER, "\n");
   }
 
   void clear() {

@@ -33,7 +33,7 @@ final class AnsweredRowsView extends TextTable<List<String>> {
             .orElse(texts.get("result.item.answer"));
     Runnable ownColumns =
         () ->
-            IntStream.range(0, Math.min(answer, MAX_OWN_COLUMNS))
+            IntStream.range(0, Math.min(answer - model.tags().size(), MAX_OWN_COLUMNS))
                 .forEach(
                     at ->
                         addColumn(
@@ -48,7 +48,14 @@ final class AnsweredRowsView extends TextTable<List<String>> {
       addColumn(
           texts.get("models.file.range"), row -> range(row.get(answer + 1), row.get(answer + 2)));
     } else {
-      addColumn(title, row -> row.get(answer), "strong");
+      // Only an answered row has a probability.
+      addColumn(
+          title,
+          row ->
+              row.get(answer).isEmpty() && !row.get(answer + 1).isEmpty()
+                  ? texts.get("result.item.noTags")
+                  : row.get(answer),
+          "strong");
       addColumn(texts.get("models.file.probability"), row -> percent(row.get(answer + 1)));
     }
     if (table.unfamiliar() > 0) {

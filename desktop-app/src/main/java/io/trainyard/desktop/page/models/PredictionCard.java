@@ -174,6 +174,7 @@ final class PredictionCard extends VBox {
             .details()
             .get()
             .flatMap(details -> details.items().labelName())
+            .filter(label -> tags == null || !tags.given().isEmpty())
             .map(label -> label + ": " + value)
             .orElse(value));
     source.setText(sourceText(result));
