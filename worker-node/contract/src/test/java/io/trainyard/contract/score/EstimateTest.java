@@ -98,9 +98,9 @@ class EstimateTest {
 
   @Test
   void anUnknownMetricIsNotTakenForAnError() {
-    Estimate estimate = new Estimate("f1", 0.5, 0.4, 0.6, 0.1, 100, null, null);
+    Estimate estimate = new Estimate("auc", 0.5, 0.4, 0.6, 0.1, 100, null, null);
 
-    assertThatIllegalArgumentException().isThrownBy(estimate::score).withMessageContaining("f1");
+    assertThatIllegalArgumentException().isThrownBy(estimate::score).withMessageContaining("auc");
   }
 
   private static Estimate accuracy(double value, int items) {

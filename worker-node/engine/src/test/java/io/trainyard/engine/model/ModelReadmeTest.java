@@ -104,10 +104,8 @@ class ModelReadmeTest {
     TrainedModel first = untrained(List.of(preparation.itemSize()), preparation);
     Network second =
         Network.initialise(first.network().layout(), new Hyperparameters(1, 8, 0.001, 99));
-    TrainedModel model =
-        new TrainedModel(
-            List.of(first.network(), second),
-            first.provenance().with(new Calibration(0.6, null, null)));
+    ModelProvenance calibrated = first.provenance().with(new Calibration(0.6, null, null));
+    TrainedModel model = new TrainedModel(List.of(first.network(), second), calibrated);
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
     List<Map<String, String>> rows = new ArrayList<>();
