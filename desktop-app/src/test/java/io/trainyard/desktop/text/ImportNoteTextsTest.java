@@ -14,7 +14,7 @@ class ImportNoteTextsTest {
   @ParameterizedTest
   @EnumSource
   void everyNoteHasAGermanText(ImportNote note) {
-    String sentence = note.sentence(12, 34, 56, 78);
+    String sentence = note.sentence(12, 34, 56, 78, 90);
 
     assertThat(german.of(sentence)).isNotEqualTo(sentence).doesNotContain("{");
   }

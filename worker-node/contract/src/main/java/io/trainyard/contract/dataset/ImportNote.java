@@ -26,6 +26,7 @@ public enum ImportNote {
   NUMBERS_AS_QUANTITY,
   LABEL_GUESSED,
   NUMBERS_FROM_TABLE,
+  TAGS_AGREE,
   FILES_LISTED_TWICE,
   LOOKS_LIKE_TAGS,
   RARE_TAGS,
@@ -204,6 +205,7 @@ public enum ImportNote {
   public boolean onlyInforms() {
     return switch (this) {
       case NUMBERS_FROM_TABLE,
+          TAGS_AGREE,
           TAGS_FROM_TABLE,
           VALUES_RARE,
           VALUES_COUNTLESS,

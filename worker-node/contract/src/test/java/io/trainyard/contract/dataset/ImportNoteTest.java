@@ -21,7 +21,7 @@ class ImportNoteTest {
   @EnumSource
   void isFoundInItsSentenceWithItsValues(ImportNote note) {
     // A sentence takes the first values that it needs, whatever their type.
-    String sentence = note.sentence(12, 34, 56, 78);
+    String sentence = note.sentence(12, 34, 56, 78, 90);
 
     assertThat(ImportNote.find(sentence))
         .hasValueSatisfying(

@@ -14,9 +14,10 @@ import io.trainyard.data.staging.ItemStaging.DestinationSplit;
 import io.trainyard.data.staging.ParsedDataset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The tags of staged items. A reader stages all items in one class, and lets this replace the
@@ -31,8 +32,7 @@ public final class StagedTags {
 
   private final TagLabel label;
   private final ClassNumbering numbering = new ClassNumbering();
-  private final List<Part> parts =
-      Stream.generate(Part::new).limit(DestinationSplit.values().length).toList();
+  private final Map<DestinationSplit, Part> parts = new EnumMap<>(DestinationSplit.class);
 
   /** The items of a split. */
   private static final class Part {
@@ -74,7 +74,7 @@ public final class StagedTags {
    * @param joined valid names of classes with {@link TagLabel#JOINER} between them
    */
   public String add(DestinationSplit split, String joined) {
-    Part part = parts.get(split.ordinal());
+    Part part = part(split);
     try {
       TagCells.split(joined).forEach(tag -> part.tags.append((char) numbering.numberOf(tag)));
     } catch (TrainyardException tooManyClasses) {
@@ -101,7 +101,7 @@ public final class StagedTags {
     long[] training = new long[names.size()];
     long[] test = new long[names.size()];
     for (DestinationSplit split : DestinationSplit.values()) {
-      Part part = parts.get(split.ordinal());
+      Part part = part(split);
       for (int item = 0; item < part.items; item++) {
         long[] counts = isTested(staged, split, item) ? test : training;
         part.tagsOf(item).forEach(tag -> counts[positions[tag]]++);
@@ -146,8 +146,12 @@ public final class StagedTags {
   }
 
   private IndexedItems tagged(IndexedItems items, DestinationSplit split, int[] positions) {
-    Part part = parts.get(split.ordinal());
+    Part part = part(split);
     return new TaggedItems(
         items, positions.length, item -> part.tagsOf(item).map(tag -> positions[tag]));
+  }
+
+  private Part part(DestinationSplit split) {
+    return parts.computeIfAbsent(split, none -> new Part());
   }
 }

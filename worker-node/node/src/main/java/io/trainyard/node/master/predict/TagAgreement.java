@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.ItemSink;
@@ -35,12 +36,11 @@ final class TagAgreement implements Agreement {
     return actual == 0
         ? List.of()
         : List.of(
-            "Of the tags in the column %s, the model finds %d of %d, and gives %d more: an F1 of %d %%."
-                .formatted(
-                    column.name(),
-                    found,
-                    actual,
-                    given - found,
-                    Math.round(200.0 * found / (actual + given))));
+            ImportNote.TAGS_AGREE.sentence(
+                column.name(),
+                found,
+                actual,
+                given - found,
+                Math.round(200.0 * found / (actual + given))));
   }
 }
