@@ -1,7 +1,7 @@
 package io.trainyard.desktop.kind.picture;
 
-import io.trainyard.contract.heif.HeifConverter;
-import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.contract.internal.converter.HeifFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.contract.heif.ConverterProgram;
-import io.trainyard.contract.heif.HeifConverter;
-import io.trainyard.contract.heif.InstallCommand;
+import io.trainyard.contract.internal.converter.ConverterProgram;
+import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.SystemRequirements;
 import io.trainyard.localcluster.control.LocalClusterStatus;

@@ -1,7 +1,7 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;

@@ -3,7 +3,7 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.heif.HeifConverter;
+import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.folder.LabelChoice;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.PictureStaging.Fitted;

@@ -1,7 +1,7 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.contract.heif.HeifConverter;
+import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;

@@ -1,7 +1,7 @@
 package io.trainyard.node.http;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.contract.internal.converter.HeifFile;
 
 /**
  * One executor for each kind of request, by duration, so that slow requests do not delay fast ones.

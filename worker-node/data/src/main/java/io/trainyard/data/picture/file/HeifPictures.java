@@ -1,10 +1,10 @@
 package io.trainyard.data.picture.file;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.heif.HeifConverter;
-import io.trainyard.contract.heif.HeifConverter.Result;
-import io.trainyard.contract.heif.HeifFile;
-import io.trainyard.contract.heif.InstallCommand;
+import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.contract.internal.converter.HeifConverter.Result;
+import io.trainyard.contract.internal.converter.HeifFile;
+import io.trainyard.contract.internal.converter.InstallCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

@@ -1,6 +1,6 @@
 package io.trainyard.data.picture.file;
 
-import io.trainyard.contract.heif.HeifFile;
+import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.data.picture.file.PictureDecoder.Header;
 import java.io.IOException;
 import javax.imageio.ImageReader;

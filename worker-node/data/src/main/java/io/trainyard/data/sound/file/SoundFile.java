@@ -3,8 +3,8 @@ package io.trainyard.data.sound.file;
 import static io.trainyard.contract.dataset.SoundPreparation.RATE;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.heif.ConverterProgram;
-import io.trainyard.contract.heif.InstallCommand;
+import io.trainyard.contract.internal.converter.ConverterProgram;
+import io.trainyard.contract.internal.converter.InstallCommand;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

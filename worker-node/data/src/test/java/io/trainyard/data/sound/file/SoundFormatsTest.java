@@ -3,7 +3,7 @@ package io.trainyard.data.sound.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.trainyard.contract.heif.ConverterProgram;
+import io.trainyard.contract.internal.converter.ConverterProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

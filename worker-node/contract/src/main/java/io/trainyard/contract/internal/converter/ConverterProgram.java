@@ -1,4 +1,4 @@
-package io.trainyard.contract.heif;
+package io.trainyard.contract.internal.converter;
 
 import io.trainyard.contract.model.PictureUse;
 import java.io.File;

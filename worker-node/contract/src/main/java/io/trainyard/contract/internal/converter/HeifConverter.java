@@ -1,4 +1,4 @@
-package io.trainyard.contract.heif;
+package io.trainyard.contract.internal.converter;
 
 import java.io.IOException;
 import java.time.Clock;

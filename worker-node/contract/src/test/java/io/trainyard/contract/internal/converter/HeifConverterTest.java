@@ -1,8 +1,8 @@
-package io.trainyard.contract.heif;
+package io.trainyard.contract.internal.converter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.heif.HeifConverter.Result;
+import io.trainyard.contract.internal.converter.HeifConverter.Result;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

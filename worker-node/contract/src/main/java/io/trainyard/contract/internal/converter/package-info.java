@@ -3,6 +3,6 @@
  * center alike.
  */
 @NullMarked
-package io.trainyard.contract.heif;
+package io.trainyard.contract.internal.converter;
 
 import org.jspecify.annotations.NullMarked;

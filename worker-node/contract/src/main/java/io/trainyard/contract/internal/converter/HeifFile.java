@@ -1,4 +1,4 @@
-package io.trainyard.contract.heif;
+package io.trainyard.contract.internal.converter;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
