@@ -36,9 +36,12 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Shows one clip, from a file or from the microphone, and asks about it. */
 final class SoundInput implements ItemInput {
+  private static final Logger LOG = LoggerFactory.getLogger(SoundInput.class);
   private static final double MAX_HEIGHT = 200;
 
   private final PageContext context;
@@ -151,7 +154,13 @@ final class SoundInput implements ItemInput {
                     texts.get("sound.record"),
                     progress -> started.record(player.device(), samples, show))
                 .onSuccess(this::recorded)
-                .onFailure(failure -> refuse("sound.noMicrophone")));
+                .onFailure(this::cannotRecord));
+  }
+
+  /** The causes are in the words of the audio driver, which help only in the log. */
+  private void cannotRecord(Throwable failure) {
+    LOG.warn("The microphone cannot record", failure);
+    refuse("sound.noMicrophone");
   }
 
   private void showTake(MicrophoneTake of, WaveformView live, float[] clip, int count) {
