@@ -1,6 +1,6 @@
 /**
- * Converts HEIC and AVIF pictures with a program that is installed, for the master and the control
- * center alike.
+ * Converts HEIC and AVIF pictures, and sounds, with a program that is installed. Trainyard's own
+ * modules share it; it is no part of the released API.
  */
 @NullMarked
 package io.trainyard.contract.internal.converter;
