@@ -75,8 +75,10 @@ final class LabelColumns {
   /**
    * The column with the labels. Throws INVALID_DATASET if the user must name it, or has named an
    * unknown one.
+   *
+   * @param needed whether nothing else gives the files their labels
    */
-  Optional<String> label(LabelChoice choice) {
+  Optional<String> label(LabelChoice choice, boolean needed) {
     List<String> possible =
         columns.stream().filter(column -> !file().equals(Optional.of(column))).toList();
     String named = choice.column();
@@ -97,7 +99,7 @@ final class LabelColumns {
                 () ->
                     possible.stream()
                         .map(this::survey)
-                        .filter(TagSurvey::hasUsualName)
+                        .filter(survey -> needed && survey.hasUsualName())
                         .filter(TagSurvey::looksLikeTags)
                         .map(TagSurvey::column)
                         .findFirst());

@@ -52,12 +52,18 @@ final class LabelTable implements ClassSource {
    *
    * @param folder for files that are needed meanwhile
    * @param files the names of some files, without folders and endings
+   * @param needed whether nothing else gives the files their labels
    * @return empty if it does not list files with their labels
    * @throws TrainyardException INVALID_DATASET if it lists the files, but the choice does not fit
    *     it
    */
   static Optional<LabelTable> read(
-      DatasetFile table, Path folder, Set<String> files, FileKind kind, LabelChoice choice)
+      DatasetFile table,
+      Path folder,
+      Set<String> files,
+      FileKind kind,
+      LabelChoice choice,
+      boolean needed)
       throws IOException {
     LabelColumns columns;
     try {
@@ -65,7 +71,7 @@ final class LabelTable implements ClassSource {
     } catch (TrainyardException e) {
       return Optional.empty(); // It is no table, but for example a licence.
     }
-    Optional<String> label = columns.file().flatMap(listed -> columns.label(choice));
+    Optional<String> label = columns.file().flatMap(listed -> columns.label(choice, needed));
     if (label.isEmpty()) {
       return Optional.empty();
     }

@@ -131,7 +131,7 @@ final class PlaceDetection {
     }
     for (ZipEntry entry : tables.subList(0, Math.min(MAX_TABLES, tables.size()))) {
       Optional<LabelTable> table = readTable(entry, folder);
-      if (table.isPresent() && (table.get().numberName().isEmpty() || wantsNumbers())) {
+      if (table.isPresent() && (table.get().numberName().isEmpty() || needsTable())) {
         ArchivePath path = ArchivePath.parse(entry.getName());
         return new FilePlaces(layout, table.get(), table.get().notes(path), choice);
       }
@@ -163,8 +163,8 @@ final class PlaceDetection {
         .withReason(kind.withoutClasses(), zip.file().name());
   }
 
-  /** A table of sizes or dates may lie beside files that have classes. */
-  private boolean wantsNumbers() {
+  /** A table of sizes, dates or keywords may lie beside files that have classes. */
+  private boolean needsTable() {
     return choice.asksForTable() || !(layout.hasClasses() || fileNames.areClasses());
   }
 
@@ -173,7 +173,8 @@ final class PlaceDetection {
     try (InputStream in = zip.open(entry)) {
       Files.write(copy, in.readNBytes(MAX_TABLE_BYTES));
       String name = ArchivePath.parse(entry.getName()).file();
-      return LabelTable.read(new DatasetFile(copy, name), folder, namesWithoutClass, kind, choice);
+      return LabelTable.read(
+          new DatasetFile(copy, name), folder, namesWithoutClass, kind, choice, needsTable());
     } finally {
       Files.deleteIfExists(copy);
     }

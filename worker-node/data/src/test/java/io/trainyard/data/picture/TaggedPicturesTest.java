@@ -65,4 +65,23 @@ class TaggedPicturesTest extends PictureReaderFixture {
     assertThatThrownBy(() -> read(listed("other.png,sea\n"), TAGS))
         .hasMessageContaining("has no tags to predict");
   }
+
+  @Test
+  void keywordsBesideFilesWithClassesInTheirNamesAreNotTheLabel() throws IOException {
+    List<String> keywords = List.of("sea;sun", "sun", "sea", "sun;sea");
+    PictureArchiveBuilder archive = new PictureArchiveBuilder();
+    StringBuilder table = new StringBuilder("file,author,keywords\n");
+    for (int i = 0; i < 8; i++) {
+      String name = (i < 4 ? "cat." : "dog.") + i + ".png";
+      archive.add(
+          name, PictureArchiveBuilder.png(PictureArchiveBuilder.plain(8, 8, new Color(i, i, i))));
+      table.append(name).append(i % 2 == 0 ? ",Ann," : ",Bob,");
+      table.append(keywords.get(i % 4)).append('\n');
+    }
+    archive.add("about.csv", table.toString().getBytes(StandardCharsets.UTF_8));
+
+    try (ParsedDataset dataset = read(archive, PictureOptions.UNCHANGED)) {
+      assertThat(dataset.balance().names()).containsExactly("cat", "dog");
+    }
+  }
 }
