@@ -108,7 +108,8 @@ public final class ClassNumbering {
     return warnings;
   }
 
-  private static String key(String name) {
+  /** What names that can be merged have in common. */
+  public static String key(String name) {
     String word = name.replaceFirst("\\.$", "");
     return word.length() > 1 ? word.toLowerCase(Locale.ROOT) : word;
   }

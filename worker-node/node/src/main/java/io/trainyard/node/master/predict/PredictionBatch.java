@@ -70,7 +70,10 @@ final class PredictionBatch implements ItemSink {
       agreement = label == null ? null : new ClassAgreement(model.provenance().labels(), label);
       receiver.begin(columns, model.classes());
     } else {
-      agreement = label == null ? null : new TagAgreement(tags.separator(), label);
+      agreement =
+          label == null
+              ? null
+              : new TagAgreement(model.provenance().labels(), tags.separator(), label);
       receiver.beginTags(columns, model.provenance().labels());
     }
   }

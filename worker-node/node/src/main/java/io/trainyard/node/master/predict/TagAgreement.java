@@ -4,18 +4,25 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.ItemSink;
+import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.tags.TagCells;
+import java.text.Normalizer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Counts the tags in a file that the model finds; one that it never learned counts as missed. */
 final class TagAgreement implements Agreement {
+  private final Map<String, String> learned = new HashMap<>();
   private final String separator;
   private final ItemSink.LabelColumn column;
   private long actual;
   private long given;
   private long found;
 
-  TagAgreement(String separator, ItemSink.LabelColumn column) {
+  TagAgreement(List<String> names, String separator, ItemSink.LabelColumn column) {
+    names.forEach(name -> learned.put(ClassNumbering.key(name), name));
+    names.forEach(name -> learned.put(name, name));
     this.separator = separator;
     this.column = column;
   }
@@ -24,11 +31,21 @@ final class TagAgreement implements Agreement {
   public void add(List<String> cells, ItemPrediction prediction) {
     PredictedTags tags = prediction.tags();
     if (tags != null) {
-      List<String> own = TagCells.parse(cells.get(column.index()), separator);
+      List<String> own =
+          TagCells.parse(cells.get(column.index()), separator).stream()
+              .map(this::asLearned)
+              .distinct()
+              .toList();
       actual += own.size();
       given += tags.given().size();
       found += own.stream().filter(tags.given()::contains).count();
     }
+  }
+
+  /** The model has one spelling for those that its dataset has merged. */
+  private String asLearned(String written) {
+    String name = Normalizer.normalize(written, Normalizer.Form.NFC);
+    return learned.getOrDefault(name, learned.getOrDefault(ClassNumbering.key(name), name));
   }
 
   @Override

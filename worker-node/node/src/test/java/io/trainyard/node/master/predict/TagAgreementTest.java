@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class TagAgreementTest {
   @Test
   void aColumnWithoutTagsGivesNoScoreAndAnEmptyCellIsAnItemWithoutThem() {
-    Agreement agreement = new TagAgreement(";", new ItemSink.LabelColumn("tags", 0));
+    Agreement agreement =
+        new TagAgreement(List.of("big", "red"), ";", new ItemSink.LabelColumn("tags", 0));
     PredictedTags red = new PredictedTags(List.of("red"), 1);
     ItemPrediction given =
         new ItemPrediction("1", List.of(), null, null, null, null, null, null, red);
@@ -24,5 +25,20 @@ class TagAgreementTest {
     assertThat(agreement.notes())
         .containsExactly(
             "Of the tags in the column tags, the model finds 1 of 3, and gives 1 more: an F1 of 40 %.");
+  }
+
+  @Test
+  void anotherSpellingIsTheSameTagUnlessTheModelHasBoth() {
+    List<String> names = List.of("Big", "Red", "big", "caf\u00e9");
+    Agreement agreement = new TagAgreement(names, ";", new ItemSink.LabelColumn("tags", 0));
+    PredictedTags given = new PredictedTags(List.of("Red", "big", "caf\u00e9"), 1);
+
+    agreement.add(
+        List.of("red; RED; cafe\u0301; Big"),
+        new ItemPrediction("1", List.of(), null, null, null, null, null, null, given));
+
+    assertThat(agreement.notes())
+        .containsExactly(
+            "Of the tags in the column tags, the model finds 2 of 3, and gives 1 more: an F1 of 67 %.");
   }
 }
