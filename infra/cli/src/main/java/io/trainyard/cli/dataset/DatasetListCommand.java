@@ -34,7 +34,9 @@ public final class DatasetListCommand extends ClusterCommand {
           "%.12s".formatted(dataset.id()),
           DatasetText.names(dataset) + (dataset.synthetic() ? " (synthetic)" : ""),
           QuantityFormat.count(items),
-          dataset.numberLabel() == null ? Integer.toString(dataset.classes()) : "number",
+          dataset.numberLabel() == null
+              ? dataset.classes() + (dataset.tagLabel() == null ? "" : " tags")
+              : "number",
           QuantityFormat.bytes(dataset.storedBytes()),
           Integer.toString(dataset.copies()),
           timeFormat.ago(dataset.storedAt()));

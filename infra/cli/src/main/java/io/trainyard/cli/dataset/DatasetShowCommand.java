@@ -66,6 +66,7 @@ public final class DatasetShowCommand extends ClusterCommand {
   private void items(DatasetView view) {
     boolean texts = !view.textColumns().isEmpty();
     NumberLabel number = view.numberLabel();
+    String noun = view.tagLabel() == null ? " classes" : " tags";
     String item =
         texts && view.learnedColumns() == null
             ? "text"
@@ -75,7 +76,7 @@ public final class DatasetShowCommand extends ClusterCommand {
         QuantityFormat.count(view.items())
             + ", each with "
             + item
-            + (number == null ? "; " + view.classes() + " classes" : ""));
+            + (number == null ? "; " + view.classes() + noun : ""));
     if (number != null) {
       line("label", DatasetText.numberLabel(view.labels().get(0), number));
     }

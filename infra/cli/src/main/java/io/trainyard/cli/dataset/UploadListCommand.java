@@ -34,7 +34,8 @@ public final class UploadListCommand extends ClusterCommand {
           upload.name(),
           QuantityFormat.count(upload.preview().items()),
           upload.preview().numberLabel() == null
-              ? Integer.toString(upload.preview().balance().size())
+              ? upload.preview().balance().size()
+                  + (upload.preview().tagLabel() == null ? "" : " tags")
               : "number",
           QuantityFormat.count(upload.preview().faults()),
           timeFormat.ago(upload.stagedAt()));

@@ -59,7 +59,7 @@ final class UploadSummaryText {
     items();
     NumberLabel number = preview.numberLabel();
     if (number == null) {
-      add("classes", classes());
+      add(preview.tagLabel() == null ? "classes" : "tags", classes());
     } else {
       add("label", DatasetText.numberLabel(preview.balance().get(0).name(), number));
     }

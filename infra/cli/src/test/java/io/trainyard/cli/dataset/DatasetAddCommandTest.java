@@ -214,4 +214,22 @@ class DatasetAddCommandTest extends DatasetAddFixture {
             "note     " + list,
             "warning  " + loss);
   }
+
+  @Test
+  void tagsAreNotCalledClasses() throws IOException {
+    ObjectNode upload = (ObjectNode) Json.tree(Json.bytes(good()));
+    ObjectNode preview = upload.withObjectProperty("preview");
+    preview.putObject("tagLabel").put("column", "species").put("separator", "|");
+    answers(Json.read(Json.bytes(upload), StagedUpload.class));
+    ObjectNode view = (ObjectNode) Json.tree(Golden.answer(Route.DATASET).orElseThrow());
+    view.putObject("tagLabel").put("column", "species").put("separator", "|");
+    cluster.on("/api/v1/datasets/tagged", Json.read(Json.bytes(view), DatasetView.class));
+
+    assertThat(cluster.run("dataset", "add", "" + table)).as(cluster.err()).isZero();
+    assertThat(cluster.run("dataset", "show", "tagged")).as(cluster.err()).isZero();
+
+    assertThat(cluster.lines())
+        .contains("tags     3 in species: setosa 50, versicolor 50, virginica 49")
+        .anyMatch(line -> line.startsWith("items ") && line.endsWith("; 10 tags"));
+  }
 }
