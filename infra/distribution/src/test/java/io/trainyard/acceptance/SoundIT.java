@@ -77,6 +77,8 @@ class SoundIT {
     String answers = succeed("predict", "spectrum", whistle, hiss).out();
 
     assertThat(trained.replaceAll("\\s+", " ")).contains("spectrum stand in for the encoder");
+    assertThat(cluster.trainyard("train", "cnn", "--dataset", dataset).err())
+        .contains("only an MLP learns");
     assertThat(answers).containsPattern("a.wav +whistle").containsPattern("b.wav +hiss");
   }
 

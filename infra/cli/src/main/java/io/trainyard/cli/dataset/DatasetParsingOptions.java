@@ -26,7 +26,7 @@ final class DatasetParsingOptions {
 
   @Option(
       names = "--predict",
-      paramLabel = "classes|number",
+      paramLabel = "classes|number|tags",
       descriptionKey = "dataset-parsing-options.predict")
   private @Nullable String predict;
 

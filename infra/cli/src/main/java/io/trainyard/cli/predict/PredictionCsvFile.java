@@ -4,6 +4,7 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
@@ -34,6 +35,10 @@ final class PredictionCsvFile implements PredictionView {
   @Override
   public void show(Path file, Prediction prediction) {
     add(file.toString(), marked(prediction));
+    // The table has no column for them, and one may say that only a part of the file was used.
+    Stream.ofNullable(prediction.notes())
+        .flatMap(List::stream)
+        .forEach(note -> commandOutput.notice(Words.safe(file + ": " + note)));
   }
 
   @Override

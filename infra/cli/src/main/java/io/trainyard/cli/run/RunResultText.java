@@ -17,10 +17,11 @@ public record RunResultText(RunResult result) {
         errors == null
             ? result.confusion().stream().flatMap(List::stream).mapToLong(i -> i).sum()
             : errors.items();
+    // Tags have no confusion matrix to count.
     return "%s on %s, loss %s"
         .formatted(
             ScoreText.named(result.testScore()),
-            QuantityFormat.count(items, "item"),
+            items == 0 ? "the test items" : QuantityFormat.count(items, "item"),
             QuantityFormat.loss(result.testLoss()));
   }
 

@@ -144,6 +144,8 @@ public enum ReasonCode {
   CHOSE_FOR_RECORDINGS,
   /** The items are sounds (encoder). */
   CHOSE_SOUND_ENCODER,
+  /** Another model type was asked to learn sounds. */
+  SOUNDS_NEED_MLP,
   /** A network of sounds has no pretrained encoder. */
   LEARNS_FROM_SPECTRUM,
   /** No encoder suits the items (model type). */

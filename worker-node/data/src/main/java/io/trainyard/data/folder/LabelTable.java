@@ -78,7 +78,11 @@ final class LabelTable implements ClassSource {
     try (TableRows rows = TableRows.open(table, folder)) {
       LabelTable read = new LabelTable(kind, choice, columns.survey(label.get()), rows);
       read.addAll(rows, columns.file().orElseThrow());
-      if (read.mayHaveTags() && read.column.cells().size() > ClassNumbering.MAX_CLASSES) {
+      // A named column may have few enough classes among the files that are really there.
+      boolean allCount = choice.column() == null || read.labels.size() <= files.size();
+      if (allCount
+          && read.mayHaveTags()
+          && read.column.cells().size() > ClassNumbering.MAX_CLASSES) {
         throw read.column.refusal();
       }
       return Optional.of(read);

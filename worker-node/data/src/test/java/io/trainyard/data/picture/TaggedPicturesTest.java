@@ -61,6 +61,19 @@ class TaggedPicturesTest extends PictureReaderFixture {
   }
 
   @Test
+  void rowsOfAbsentFilesDoNotMakeTooManyClasses() throws IOException {
+    StringBuilder rows = new StringBuilder(JOINED);
+    for (int i = 0; i < 1600; i++) {
+      rows.append("absent%d.png,a%d;b%d\n".formatted(i, i / 40, i % 40));
+    }
+    PictureOptions named = PictureOptions.of(UploadOptions.of(Map.of("label", "scene")));
+
+    try (ParsedDataset dataset = read(listed(rows.toString()), named)) {
+      assertThat(dataset.balance().names()).containsExactlyInAnyOrder("sea;sun", "sea", "sun");
+    }
+  }
+
+  @Test
   void tagsNeedATableOfTheseFiles() {
     assertThatThrownBy(() -> read(listed("other.png,sea\n"), TAGS))
         .hasMessageContaining("has no tags to predict");

@@ -15,6 +15,7 @@ import io.trainyard.engine.familiarity.ItemPart;
 import io.trainyard.engine.familiarity.ItemView;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.model.architecture.ShapeObstacle;
 import io.trainyard.engine.sound.export.SoundExport;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -37,7 +38,16 @@ public record SoundKind(SoundPreparation sound) implements ModelKind {
     return Folds.ALWAYS;
   }
 
-  /** Other model types cannot take an embedding, and are refused for its shape. */
+  @Override
+  public Optional<ShapeObstacle> obstacle(ModelType model) {
+    return model == ModelType.MLP
+        ? Optional.empty()
+        : Optional.of(
+            ShapeObstacle.of(
+                "these are features of sounds, which only an MLP learns. Leave out the model type.",
+                ReasonCode.SOUNDS_NEED_MLP));
+  }
+
   @Override
   public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
     return Optional.of(new SoundEmbedding(Encoder.of(settings), sound.samples()));
