@@ -33,7 +33,7 @@ class ModelInputsTest {
   void readsTheRestOfAModelOfAnUnknownKind() throws IOException {
     String json =
         """
-        {"runId": "r", "other": {"type": "sound", "bands": [1, 2]}, "labels": ["a"], "itemShape": [8]}
+        {"runId": "r", "other": {"type": "smell", "bands": [1, 2]}, "labels": ["a"], "itemShape": [8]}
         """;
 
     assertThat(Json.read(json.getBytes(StandardCharsets.UTF_8), ModelInputs.class))
