@@ -16,6 +16,8 @@ import io.trainyard.desktop.page.settings.SettingsPage;
 import io.trainyard.desktop.page.training.NewTrainingPage;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Supplier;
+import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /** All pages, each created when first opened. Use it on the JavaFX thread. */
@@ -23,9 +25,11 @@ final class Pages implements AutoCloseable {
   private final Map<PageName, Page> created = new EnumMap<>(PageName.class);
   private final PageContext context;
   private final ApplicationSession session;
+  private final Supplier<Node> startCard;
   private @Nullable SelectedRunsPage run;
 
-  Pages(PageContext context, ApplicationSession session) {
+  Pages(PageContext context, ApplicationSession session, Supplier<Node> startCard) {
+    this.startCard = startCard;
     this.context = context;
     this.session = session;
   }
@@ -42,7 +46,8 @@ final class Pages implements AutoCloseable {
       case COMPARE -> new ComparePage(context);
       case DATASETS -> new DatasetsPage(context);
       case MODELS -> new ModelsPage(context);
-      case SERVICES -> new ServicesPage(context, session.localCluster(), session.browser());
+      case SERVICES ->
+          new ServicesPage(context, session.localCluster(), session.browser(), startCard.get());
       case SEARCHES -> new SearchesPage(context);
       case SETTINGS -> new SettingsPage(context, session.home());
     };

@@ -25,6 +25,10 @@ final class WaitingAction {
     started = false;
   }
 
+  boolean isWaiting() {
+    return action != null;
+  }
+
   /** Runs the action if a cluster answers. If there is none, starts one, but only once. */
   void proceed() {
     Runnable waiting = action;

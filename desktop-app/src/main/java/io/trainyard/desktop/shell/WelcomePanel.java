@@ -5,12 +5,11 @@ import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
-import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
+import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.home.SavedCluster;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
@@ -21,27 +20,35 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.material2.Material2MZ;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2AL;
 
-/** Asks for data, offers to start a cluster on this computer, and shows the progress. */
+/** Asks for data while no cluster is running, and keeps that data in view while one starts. */
 final class WelcomePanel {
-  private static final double WIDTH = 648;
+  /** Twice the time that the start of a standard cluster usually takes. */
+  private static final Duration SLOW = Duration.ofMinutes(1);
 
   private final PageContext context;
   private final Translations texts;
@@ -50,17 +57,21 @@ final class WelcomePanel {
   private final Runnable onStarted;
   private final VBox column = new VBox(16);
   private final ScrollPane node = new ScrollPane(column);
-  private final SavedClusterButtons saved;
   private final DropInvitation invitation;
+  private final Hyperlink elsewhere;
   private final VBox card = new VBox(12);
   private final VBox services = new VBox();
+  private final ProgressMeter meter = new ProgressMeter();
+  private final Label note = LabelFactory.wrapped("", "muted");
   private final Label clock = LabelFactory.muted("");
   private final Map<String, Instant> upSince = new HashMap<>();
   private final Timeline clockTimer =
       new Timeline(new KeyFrame(javafx.util.Duration.millis(200), e -> tick()));
   private @Nullable RunningTask starting;
   private Instant began = Instant.EPOCH;
+  private Instant slowFrom = Instant.MAX;
   private boolean failed;
+  private @Nullable WaitingDataCard data;
 
   /**
    * Creates the panel.
@@ -77,26 +88,20 @@ final class WelcomePanel {
     this.texts = context.texts();
     this.localCluster = localCluster;
     this.compose = compose;
-    this.saved = new SavedClusterButtons(context);
-    card.getStyleClass().add("card");
-    card.setMaxWidth(WIDTH);
-    card.setMaxHeight(VBox.USE_PREF_SIZE);
-    card.setMinHeight(VBox.USE_PREF_SIZE);
-    card.setStyle("-fx-padding: 20 24 20 24;");
     invitation = new DropInvitation(context);
-    invitation.setMaxWidth(WIDTH);
-    invitation.managedProperty().bind(invitation.visibleProperty());
-    TitledCard help = KeyboardShortcutsCard.of(texts);
-    help.setMaxWidth(WIDTH);
-    help.setMinHeight(VBox.USE_PREF_SIZE);
-    saved.node().setMaxWidth(WIDTH);
-    column.getChildren().addAll(invitation, card, saved.node(), help);
+    elsewhere = new Hyperlink(texts.get("welcome.services"));
+    elsewhere.setOnAction(event -> context.navigation().open(PageName.SERVICES));
+    elsewhere.setId("open-services");
+    card.getStyleClass().add("card");
+    note.setId("start-note");
+    note.managedProperty().bind(note.textProperty().isNotEmpty());
+    services.managedProperty().bind(services.visibleProperty());
     column.setAlignment(Pos.CENTER);
-    column.getStyleClass().add("page");
+    column.getStyleClass().addAll("page", "welcome");
     node.setFitToWidth(true);
     node.setFitToHeight(true);
     clockTimer.setCycleCount(Timeline.INDEFINITE);
-    showStartCard(null);
+    arrange();
   }
 
   Node node() {
@@ -108,68 +113,100 @@ final class WelcomePanel {
     return starting != null;
   }
 
+  /** Whether the cluster has started, and the data still waits for its first answer. */
+  boolean awaitsAnswer() {
+    return data != null && !card.getChildren().isEmpty() && !failed;
+  }
+
+  /** Shows what the user wants to train on, until {@link #clear}. */
+  void showData(String name, List<Path> files) {
+    data = new WaitingDataCard(context, name, files);
+    arrange();
+  }
+
+  /** Asks for data again. */
+  void clear() {
+    data = null;
+    failed = false;
+    card.getChildren().clear();
+    clockTimer.stop();
+    arrange();
+  }
+
   /** Removes the reason why an earlier start failed. */
   void clearFailure() {
     if (failed) {
-      showStartCard(null);
+      clear();
     }
   }
 
-  private void showStartCard(@Nullable Exception failure) {
-    failed = failure != null;
-    invitation.setVisible(!failed);
-    Button start =
-        Buttons.of(Material2MZ.PLAY_ARROW, texts.get("welcome.start"), this::startLocalCluster);
-    start.setDefaultButton(true);
-    start.setId("start-cluster");
-    Button full = Buttons.of(texts.get("welcome.startFull"), () -> start(true));
-    Button settings =
-        Buttons.of(texts.get("welcome.other"), () -> context.navigation().open(PageName.SETTINGS));
-    settings.getStyleClass().add("quiet");
-    Button docker = Buttons.of(texts.get("welcome.docker"), this::startContainers);
-    docker.setId("start-docker");
-    HBox others = LabelFactory.line(8, full, docker, settings);
+  private void arrange() {
+    List<Node> parts = new ArrayList<>();
+    boolean hasCard = !card.getChildren().isEmpty();
+    if (data != null || !hasCard) {
+      parts.add(data == null ? invitation : data);
+    }
+    if (hasCard) {
+      parts.add(card);
+    }
+    if (failed || !hasCard) {
+      parts.add(elsewhere);
+    }
+    column.getChildren().setAll(parts);
+  }
+
+  private void showFailure(Exception failure, Runnable again) {
+    failed = true;
+    clockTimer.stop();
+    FailureMessage message = FailureMessage.of(texts, failure);
+    Button retry = Buttons.of(texts.get("models.retry"), again);
+    retry.setId("start-again");
+    Button copy =
+        Buttons.of(texts.get("failure.copy"), () -> ClipboardText.copy(message.details()));
     card.getChildren()
         .setAll(
-            LabelFactory.of(texts.get("welcome.title"), "card-title"),
-            LabelFactory.wrapped(texts.get("welcome.text"), "muted"),
-            start,
-            others,
-            LabelFactory.wrapped(texts.get("welcome.note"), "caption"));
-    if (failure != null) {
-      FailureMessage message = FailureMessage.of(texts, failure);
-      ProblemBox note = new ProblemBox(StatusTone.DANGER, message.happened(), message.means());
-      Button copy =
-          Buttons.of(texts.get("failure.copy"), () -> ClipboardText.copy(message.details()));
-      copy.getStyleClass().add("small");
-      note.getChildren().add(copy);
-      card.getChildren().add(2, note);
-    }
+            new ProblemBox(StatusTone.DANGER, message.happened(), message.means()),
+            LabelFactory.line(8, retry, copy));
+    arrange();
   }
 
-  private void showProgress(String text) {
-    invitation.setVisible(false);
+  private void showProgress() {
+    failed = false;
     began = context.clock().instant();
+    slowFrom = Instant.MAX;
     upSince.clear();
     services.getChildren().clear();
-    Button cancel = Buttons.of(texts.get("welcome.leave"), this::cancelStart);
-    cancel.getStyleClass().add("quiet");
+    note.setText("");
+    meter.show(0);
+    ToggleButton details =
+        new ToggleButton(texts.get("welcome.details"), new FontIcon(Material2AL.EXPAND_MORE));
+    details
+        .getGraphic()
+        .rotateProperty()
+        .bind(Bindings.when(details.selectedProperty()).then(0).otherwise(-90));
+    details.getStyleClass().add("expander");
+    details.setId("start-details");
+    services.visibleProperty().bind(details.selectedProperty());
+    Label title = LabelFactory.of(texts.get("welcome.gettingReady"), "card-title");
     card.getChildren()
         .setAll(
-            LabelFactory.of(texts.get("welcome.starting"), "big-title"),
-            LabelFactory.wrapped(text, "muted"),
-            services,
-            LabelFactory.line(8, clock, LabelFactory.spacer(), cancel));
+            LabelFactory.line(10, title, clock, LabelFactory.spacer(), details),
+            meter,
+            note,
+            services);
     clockTimer.play();
+    arrange();
   }
 
   /**
    * Shows the latest line of Compose, because the services report nothing before they are ready.
    */
   void startContainers() {
-    showProgress(texts.get("welcome.dockerText"));
+    showProgress();
+    note.setText(texts.get("welcome.dockerText"));
     Label lastLine = LabelFactory.of("", "mono", "muted");
-    services.getChildren().add(lastLine);
+    card.getChildren().set(card.getChildren().indexOf(meter), lastLine);
+    card.lookup("#start-details").setVisible(false);
     begin(
         BackgroundTask.of(
                 texts.get("welcome.starting"),
@@ -183,18 +220,19 @@ final class WelcomePanel {
   private void begin(BackgroundTask<?> start) {
     RunningTask running = context.start(start);
     starting = running;
-    running.onEnd(this::onTaskEnd);
+    running.onEnd(
+        () -> {
+          starting = null;
+          if (running.isCancelled()) {
+            clear();
+          }
+        });
   }
 
-  /** Starts a standard cluster on this computer, unless one is starting. */
-  void startLocalCluster() {
-    if (!isBusy()) {
-      start(false);
-    }
-  }
-
-  private void start(boolean full) {
-    showProgress(texts.get("welcome.startingText"));
+  /** Starts a cluster on this computer. */
+  void start(boolean full) {
+    showProgress();
+    slowFrom = began.plus(SLOW.multipliedBy(full ? 2 : 1));
     Download.Progress java = javaProgress();
     begin(
         BackgroundTask.of(
@@ -206,30 +244,25 @@ final class WelcomePanel {
                         java,
                         status -> context.tasks().ui().execute(() -> show(status))))
             .onSuccess(this::started)
-            .onFailure(this::showStartCard));
+            .onFailure(failure -> showFailure(failure, () -> start(full))));
   }
 
   private Download.Progress javaProgress() {
-    Label line = LabelFactory.of("", "muted");
-    line.setId("java-progress");
-    services.getChildren().add(line);
     AtomicLong shown = new AtomicLong(-1);
     return (bytes, of) -> {
       long megabytes = bytes / 1_000_000;
       if (shown.getAndSet(megabytes) != megabytes) {
         String text = texts.get("welcome.java", megabytes, of / 1_000_000);
-        context.tasks().ui().execute(() -> line.setText(text));
+        context.tasks().ui().execute(() -> note.setText(text));
       }
     };
   }
 
-  private void cancelStart() {
-    if (starting != null) {
-      starting.cancel();
-    }
-  }
-
   private void show(LocalClusterStatus status) {
+    // The first status ends a download of Java.
+    if (services.getChildren().isEmpty()) {
+      note.setText("");
+    }
     services.getChildren().clear();
     for (ServiceStatus service : status.services()) {
       if (service.isUp()) {
@@ -237,6 +270,7 @@ final class WelcomePanel {
       }
       services.getChildren().add(line(service));
     }
+    meter.show((double) upSince.size() / Math.max(1, status.services().size()));
   }
 
   private Node line(ServiceStatus service) {
@@ -259,7 +293,11 @@ final class WelcomePanel {
   }
 
   private void tick() {
-    clock.setText(time(Duration.between(began, context.clock().instant())));
+    Instant now = context.clock().instant();
+    clock.setText(time(Duration.between(began, now)));
+    if (now.isAfter(slowFrom) && note.getText().isEmpty()) {
+      note.setText(texts.get("welcome.slow"));
+    }
   }
 
   /** With tenths of a second, so that users see it move. */
@@ -271,25 +309,26 @@ final class WelcomePanel {
 
   private void started(LocalClusterStatus status) {
     context.connection().refresh();
-    onStarted.run();
+    finish();
   }
 
   private void containersStarted(SavedCluster docker) {
     context.preferences().change(now -> now.withClusterInUse(docker));
+    finish();
+  }
+
+  private void finish() {
+    if (data == null) {
+      clear();
+    }
     onStarted.run();
   }
 
   /** With a cluster selected, another panel replaces this one and would hide the failure. */
   private void containersFailed(Exception failure) {
-    showStartCard(failure);
+    showFailure(failure, this::startContainers);
     if (context.preferences().get().cluster() != null) {
       context.notifications().failed(texts.get("welcome.docker"), failure);
     }
-  }
-
-  private void onTaskEnd() {
-    clockTimer.stop();
-    starting = null;
-    showStartCard(null);
   }
 }

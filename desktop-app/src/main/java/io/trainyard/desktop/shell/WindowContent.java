@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.FileDrops;
@@ -39,6 +40,7 @@ final class WindowContent implements Navigation, AutoCloseable {
       EnumSet.of(PageName.SETTINGS, PageName.SERVICES);
 
   private final ApplicationSession session;
+  private final Translations texts;
   private final Pages pages;
   private final SideBarNotifications notifications;
   private final SideBar side;
@@ -70,6 +72,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   WindowContent(ApplicationSession session, Translations texts) {
     this.session = session;
+    this.texts = texts;
     notifications = new SideBarNotifications(texts, this::focusContent);
     PageContext context =
         new PageContext(
@@ -82,7 +85,13 @@ final class WindowContent implements Navigation, AutoCloseable {
             notifications,
             this,
             session.clock());
-    pages = new Pages(context, session);
+    pages =
+        new Pages(
+            context,
+            session,
+            () ->
+                new ClusterStartCard(
+                    context, () -> startLocal(true), () -> start(this::startContainers)));
     side = new SideBar(context, notifications.node());
     search = new QuickSearch(context, this::focusContent);
     top = new TopBar(texts, search::open, () -> open(PageName.TRAINING));
@@ -95,11 +104,11 @@ final class WindowContent implements Navigation, AutoCloseable {
     notifier = new RunEndNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
     waitingAction = new WaitingAction(session.connection(), this::startLocalCluster);
-    build(texts);
+    build();
     bind();
   }
 
-  private void build(Translations texts) {
+  private void build() {
     VBox.setVgrow(content, Priority.ALWAYS);
     pageArea.getChildren().addAll(top.node(), banner, content);
     VBox.setVgrow(pageArea, Priority.ALWAYS);
@@ -180,6 +189,8 @@ final class WindowContent implements Navigation, AutoCloseable {
   @Override
   public void trainOn(String dataset) {
     withRunningCluster(
+        dataset.equals(TaskRequest.DEFAULT_DATASET) ? texts.get("datasets.example.mnist") : dataset,
+        List.of(),
         () -> {
           pages.training().trainOn(dataset);
           open(PageName.TRAINING);
@@ -189,19 +200,25 @@ final class WindowContent implements Navigation, AutoCloseable {
   @Override
   public void addData(List<Path> files) {
     withRunningCluster(
+        WaitingDataCard.namesOf(files),
+        files,
         () -> {
           open(PageName.DATASETS);
           pages.datasets().add(files);
         });
   }
 
-  private void withRunningCluster(Runnable action) {
+  private void withRunningCluster(String name, List<Path> files, Runnable action) {
     waitingAction.set(
         () -> {
           pageAfterStart = null;
+          welcome.clear();
           action.run();
         });
     refresh();
+    if (waitingAction.isWaiting()) {
+      welcome.showData(name, files);
+    }
   }
 
   @Override
@@ -212,8 +229,19 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void startLocalCluster() {
+    startLocal(false);
+  }
+
+  private void startLocal(boolean full) {
+    start(() -> welcome.start(full));
+  }
+
+  /** Shows the progress of a start, or of the one that is under way. */
+  private void start(Runnable begin) {
     PageName from = currentPage();
-    welcome.startLocalCluster();
+    if (!welcome.isBusy()) {
+      begin.run();
+    }
     open(PageName.OVERVIEW);
     startedFrom = from;
   }
@@ -286,7 +314,8 @@ final class WindowContent implements Navigation, AutoCloseable {
     } else if (session.connection().snapshot().get().cluster() != null) {
       return page.node();
     }
-    return waiting.node(state);
+    boolean soon = state instanceof ConnectionState.Connecting && welcome.awaitsAnswer();
+    return soon ? welcome.node() : waiting.node(state);
   }
 
   private void startContainers() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
@@ -71,18 +72,28 @@ class MainWindowTest {
   }
 
   @Test
-  void offersToStartAClusterAfterTheFirstPoll() throws Exception {
-    assertThat(WindowThread.get(() -> node("#start-cluster"))).isNull();
+  void asksForDataAfterTheFirstPollAndLeavesTheClustersToServices() throws Exception {
+    assertThat(WindowThread.get(() -> node("#open-services"))).isNull();
 
     session.connection().start();
 
-    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#start-cluster") != null));
+    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
+    assertThat(WindowThread.get(() -> offers("#example-table"))).isTrue();
+    assertThat(WindowThread.get(() -> offers("#start-docker"))).isFalse();
+
+    WindowThread.get(
+        () -> {
+          ((Hyperlink) node("#open-services")).fire();
+          return window;
+        });
+    assertThat(WindowThread.get(() -> offers("#start-docker"))).isTrue();
+    assertThat(WindowThread.get(() -> node("#services-start").isFocused())).isTrue();
   }
 
   @Test
   void showsNoActionsOfAPageThatNeedsACluster() throws Exception {
     session.connection().start();
-    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#start-cluster") != null));
+    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
 
     assertThat(WindowThread.get(() -> node("#new-training"))).isNull();
   }
@@ -104,7 +115,7 @@ class MainWindowTest {
           return stopped;
         });
 
-    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#start-cluster") != null));
+    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
     assertThat(session.preferences().get().clusters()).containsExactly(stopped);
   }
 
@@ -137,7 +148,12 @@ class MainWindowTest {
 
     session.connection().start();
 
-    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#services-start").isFocused()));
+    await()
+        .atMost(LIMIT)
+        .until(
+            () ->
+                WindowThread.get(
+                    () -> offers("#services-start") && node("#services-start").isFocused()));
   }
 
   @Test

@@ -1,63 +1,193 @@
 package io.trainyard.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.trainyard.desktop.CutOffTexts;
+import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.SamplePhotos;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import io.trainyard.desktop.theme.Theme;
 import io.trainyard.localcluster.home.TrainyardHome;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
-import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Label;
+import javafx.scene.image.ImageView;
+import javafx.scene.layout.StackPane;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxToolkit;
-import org.testfx.util.WaitForAsyncUtils;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The panel with tasks that never run. */
+/** The panel in the smallest window. A start that runs fails at once, on an invalid port. */
 class WelcomePanelTest {
   @TempDir Path folder;
 
   private final FakeWindow window = new FakeWindow();
+  private final TestMaster master = new TestMaster();
+  private final StackPane root = new StackPane();
+  private volatile Instant now = Instant.EPOCH;
 
   @BeforeAll
   static void startToolkit() throws Exception {
-    FxToolkit.registerPrimaryStage();
+    WindowThread.start();
+  }
+
+  @AfterEach
+  void close() {
+    master.close();
   }
 
   @Test
-  void aCancelledStartCanBeRepeated() throws Exception {
-    try (TestMaster master = new TestMaster()) {
-      WaitForAsyncUtils.asyncFx(() -> startAndCancel(welcome(master))).get();
-    }
-  }
-
-  private void startAndCancel(WelcomePanel welcome) {
-    ScrollPane page = (ScrollPane) welcome.node();
-    ((Button) page.getContent().lookup("#start-cluster")).fire();
+  void aCancelledStartAsksForDataAgain() throws Exception {
+    WelcomePanel welcome = open(Language.ENGLISH);
+    after(() -> welcome.showData("mnist", List.of()));
+    assertThat(after(() -> welcome.start(false))).contains("mnist", "Getting ready…");
     assertThat(welcome.isBusy()).isTrue();
-    assertThat(page.getContent().lookup("#java-progress"))
-        .as("added before the task runs, which must not touch the scene")
-        .isNotNull();
 
-    window.tasks().tasks().listed().get(0).cancel();
-
+    assertThat(after(() -> window.tasks().tasks().listed().get(0).cancel()))
+        .contains("Drop a folder or a file anywhere")
+        .doesNotContain("mnist", "Getting ready…");
     assertThat(welcome.isBusy()).isFalse();
-    assertThat(page.getContent().lookup("#start-cluster")).isNotNull();
+    assertThat(welcome.awaitsAnswer()).isFalse();
   }
 
-  private WelcomePanel welcome(TestMaster master) {
-    PageContext context = window.context(new FakeConnection(master.client()), folder);
+  @Test
+  void aFailedStartKeepsTheDataAndCanBeRepeated() throws Exception {
+    WelcomePanel welcome = open(Language.ENGLISH);
+    after(() -> welcome.showData("mnist", List.of()));
+    after(() -> welcome.start(false));
+
+    assertThat(after(window.tasks()::doAll))
+        .contains("mnist")
+        .anyMatch(text -> text.contains("is not valid"))
+        .doesNotContain("Getting ready…");
+    assertThat(root.lookup("#open-services")).isNotNull();
+
+    assertThat(after(() -> ((Button) root.lookup("#start-again")).fire()))
+        .contains("mnist", "Getting ready…");
+    after(welcome::clear);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void keepsTheFolderInViewAndSaysWhenTheStartIsSlow(Language language) throws Exception {
+    for (String name : List.of("cardboard", "glass", "metal", "paper")) {
+      Path photos = Files.createDirectories(folder.resolve("trash").resolve(name));
+      for (int i = 0; i < 6; i++) {
+        Files.write(photos.resolve(i + ".png"), SamplePhotos.png(i));
+      }
+    }
+    Translations texts = new Translations(language);
+    WelcomePanel welcome = open(language);
+    after(() -> welcome.showData("trash", List.of(folder.resolve("trash"))));
+    after(window.tasks()::doAll);
+
+    assertThat(after(() -> welcome.start(false)))
+        .contains("trash", "glass", texts.get("welcome.gettingReady"))
+        .contains(texts.get("welcome.files", 6), texts.get("welcome.moreFolders", 1))
+        .doesNotContain(texts.get("welcome.slow"), texts.get("datasets.invite"));
+    assertThat(root.lookupAll(".image-view"))
+        .hasSize(15)
+        .allMatch(view -> ((ImageView) view).getImage() != null);
+
+    now = now.plusSeconds(61);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> after(() -> {}).contains(texts.get("welcome.slow")));
+    assertThat(WindowThread.get(() -> CutOffTexts.in(root))).isEmpty();
+    after(welcome::clear);
+  }
+
+  @Test
+  void showsTheFirstLinesOfATableButNotOfAnArchive() throws Exception {
+    Path table = Files.writeString(folder.resolve("flats.csv"), "area,price\n50,9\n");
+    Path archive = Files.writeString(folder.resolve("flats.zip"), "PK\0\0");
+    WelcomePanel welcome = open(Language.ENGLISH);
+
+    after(() -> welcome.showData("flats.csv", List.of(table)));
+    assertThat(after(window.tasks()::doAll)).contains("area,price", "50,9");
+
+    after(() -> welcome.showData("flats.zip", List.of(archive)));
+    assertThat(after(window.tasks()::doAll))
+        .contains("flats.zip")
+        .noneMatch(text -> text.startsWith("PK"));
+  }
+
+  private List<String> after(Runnable action) throws Exception {
+    return WindowThread.get(
+        () -> {
+          action.run();
+          for (int i = 0; i < 3; i++) {
+            root.applyCss();
+            root.layout();
+          }
+          return root.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+        });
+  }
+
+  private WelcomePanel open(Language language) throws Exception {
+    PageContext usual = window.context(language, new FakeConnection(master.client()), folder);
+    PageContext context =
+        new PageContext(
+            usual.connection(),
+            window,
+            usual.tasks(),
+            usual.texts(),
+            usual.preferences(),
+            usual.activeTheme(),
+            window,
+            window,
+            new SetClock());
     TrainyardHome home = TrainyardHome.open(folder);
-    return new WelcomePanel(
-        context,
-        new LocalClusterControl(home, Map.of()),
-        new ComposeControl(home, Map.of()),
-        () -> {});
+    return WindowThread.get(
+        () -> {
+          WelcomePanel welcome =
+              new WelcomePanel(
+                  context,
+                  new LocalClusterControl(home, Map.of("TRAINYARD_PORTS", "wrong")),
+                  new ComposeControl(home, Map.of()),
+                  () -> {});
+          root.getChildren().add(welcome.node());
+          StyleSheets.loadFonts();
+          StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
+          return welcome;
+        });
+  }
+
+  private final class SetClock extends Clock {
+    @Override
+    public Instant instant() {
+      return now;
+    }
+
+    @Override
+    public ZoneId getZone() {
+      return ZoneOffset.UTC;
+    }
+
+    @Override
+    public Clock withZone(ZoneId zone) {
+      return this;
+    }
   }
 }

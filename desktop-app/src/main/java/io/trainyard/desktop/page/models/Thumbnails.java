@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Small images of files, loaded in the background. Keeps those that were used last. */
-final class Thumbnails {
+public final class Thumbnails {
   private static final Logger LOG = LoggerFactory.getLogger(Thumbnails.class);
   private static final int MAX_KEPT = 400;
 
@@ -42,12 +42,12 @@ final class Thumbnails {
         }
       };
 
-  Thumbnails(TaskRunner tasks) {
+  public Thumbnails(TaskRunner tasks) {
     this.tasks = tasks;
   }
 
   /** The value stays null if the file cannot be shown. Use it on the JavaFX thread. */
-  ObservableValue<Image> of(Path file) {
+  public ObservableValue<Image> of(Path file) {
     if (!images.containsKey(file)) {
       images.put(file, new SimpleObjectProperty<>());
       wanted.push(file);

@@ -19,14 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Buttons that start and stop the local cluster and add or remove workers. */
+/** Buttons that stop the local cluster and add or remove workers. */
 final class LocalClusterButtons {
   private final PageContext context;
   private final Translations texts;
   private final LocalClusterControl localCluster;
   private final Runnable onChange;
   private final Button useThisComputer;
-  private final Button start;
   private final Button stop;
   private final MenuButton workers = new MenuButton();
   private @Nullable LocalClusterStatus status;
@@ -45,12 +44,6 @@ final class LocalClusterButtons {
         Buttons.of(
             texts.get("shell.unanswered.here"),
             () -> context.preferences().change(now -> now.withClusters(now.clusters(), null)));
-    start =
-        Buttons.primary(
-            Material2MZ.PLAY_ARROW,
-            texts.get("welcome.start"),
-            () -> context.navigation().startLocalCluster());
-    start.setId("services-start");
     stop = Buttons.of(Material2MZ.STOP, texts.get("services.stop"), this::stop);
     workers.setText(texts.get("services.workers"));
     workers.setGraphic(new FontIcon(Material2MZ.MEMORY));
@@ -61,29 +54,23 @@ final class LocalClusterButtons {
   }
 
   List<Node> nodes() {
-    return List.of(workers, stop, useThisComputer, start);
+    return List.of(workers, stop, useThisComputer);
   }
 
   /**
    * Shows the buttons that apply.
    *
    * @param now status of the local cluster; null while it is not running
-   * @param canStart whether no cluster is known
    * @param silentElsewhere whether the selected cluster is another one and does not respond
    */
-  void show(@Nullable LocalClusterStatus now, boolean canStart, boolean silentElsewhere) {
+  void show(@Nullable LocalClusterStatus now, boolean silentElsewhere) {
     status = now;
     setShown(useThisComputer, silentElsewhere);
-    setShown(start, canStart);
     setShown(stop, now != null);
     setShown(workers, now != null);
     boolean stopping = now != null && !now.phase().isAlive();
     stop.setDisable(stopping);
     workers.setDisable(stopping);
-  }
-
-  void focusStart() {
-    start.requestFocus();
   }
 
   private static void setShown(Node button, boolean visible) {

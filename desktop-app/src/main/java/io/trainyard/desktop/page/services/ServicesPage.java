@@ -5,7 +5,7 @@ import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalClusterControl;
-import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ServiceProblems;
 import io.trainyard.desktop.control.TitledCard;
@@ -36,7 +36,6 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
-import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Shows the cluster as a diagram, its problems, Kafka topics and logs, and controls it. */
 public final class ServicesPage extends TitledPage {
@@ -46,6 +45,7 @@ public final class ServicesPage extends TitledPage {
   private final PageContext context;
   private final Translations texts;
   private final LocalClusterControl localCluster;
+  private final Node startCard;
   private final ClusterDiagram diagram = new ClusterDiagram();
   private final VBox body = new VBox(16);
   private final VBox faults = new VBox(8);
@@ -71,13 +71,18 @@ public final class ServicesPage extends TitledPage {
    * Creates the page.
    *
    * @param browser opens a web page
+   * @param startCard is shown while no cluster is running
    */
   public ServicesPage(
-      PageContext context, LocalClusterControl localCluster, Consumer<String> browser) {
+      PageContext context,
+      LocalClusterControl localCluster,
+      Consumer<String> browser,
+      Node startCard) {
     super(PageName.SERVICES, context.texts());
     this.context = context;
     this.texts = context.texts();
     this.localCluster = localCluster;
+    this.startCard = startCard;
     diagramCard = new TitledCard(texts.get("services.picture"), diagram);
     diagram.setMinHeight(ClusterDiagram.USE_PREF_SIZE);
     diagramCard.setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -117,11 +122,16 @@ public final class ServicesPage extends TitledPage {
     boolean nowhere = state instanceof ConnectionState.NoCluster && status == null;
     buttons.show(
         isLocalCluster() ? status : null,
-        nowhere,
         !isLocalCluster() && !(state instanceof ConnectionState.Connected));
+    boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
     if (nowhere) {
-      body.getChildren().setAll(emptyCard());
+      if (!body.getChildren().equals(List.of(startCard))) {
+        body.getChildren().setAll(startCard);
+      }
+      if (focused) {
+        focus();
+      }
       return;
     }
     if (logs.isSelected()) {
@@ -171,18 +181,6 @@ public final class ServicesPage extends TitledPage {
 
   private boolean isLocalCluster() {
     return context.preferences().get().cluster() == null;
-  }
-
-  private Node emptyCard() {
-    TitledCard card =
-        new TitledCard(
-            texts.get("services.picture"),
-            new EmptyStatePanel(
-                Material2OutlinedAL.DNS,
-                texts.get("services.nothing"),
-                texts.get("services.nothingHint")));
-    VBox.setVgrow(card, Priority.ALWAYS);
-    return card;
   }
 
   private void showFaults(@Nullable ClusterView view, boolean allWell) {
@@ -283,7 +281,7 @@ public final class ServicesPage extends TitledPage {
   @Override
   public void focus() {
     if (logs.isDisabled()) {
-      buttons.focusStart();
+      KeyboardFocus.moveInto(startCard);
     } else {
       logs.requestFocus();
     }
