@@ -1,4 +1,4 @@
-/** The models that the forms offer for a dataset. */
+/** The dataset that the forms propose, and the models that they offer for it. */
 @NullMarked
 package io.trainyard.desktop.choice;
 

@@ -1,5 +1,8 @@
 package io.trainyard.desktop.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
@@ -12,9 +15,11 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.desktop.choice.ModelOptions;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What a master answers about datasets for which it recommends an encoder. */
 public final class SampleOptions {
@@ -81,5 +86,15 @@ public final class SampleOptions {
         List.of(),
         List.of(),
         texts);
+  }
+
+  /** The photos under another name, stored so many seconds after the first dataset. */
+  public static JsonNode stored(String name, int second) throws IOException {
+    ObjectNode view =
+        (ObjectNode) Json.tree(Json.bytes(Objects.requireNonNull(photos().dataset())));
+    view.putArray("classItems").add(75).add(75);
+    return view.put("id", name)
+        .put("name", name)
+        .put("storedAt", Instant.ofEpochSecond(second).toString());
   }
 }

@@ -1,11 +1,13 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.choice.ModelOption;
 import io.trainyard.desktop.choice.ModelOptions;
+import io.trainyard.desktop.choice.NewestDataset;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.Buttons;
@@ -18,6 +20,7 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -58,6 +61,7 @@ final class NewSearchForm {
   private final Label problem = LabelFactory.wrapped("", "field-hint", "wrong");
   private final Label forecast = LabelFactory.wrapped("", "muted");
   private final ScrollPane node;
+  private final NewestDataset newest = new NewestDataset();
   private boolean sending;
 
   /**
@@ -150,6 +154,31 @@ final class NewSearchForm {
     return node;
   }
 
+  /** Selects the user's newest dataset, unless the user is quicker. */
+  void open() {
+    clusterChanged();
+    loadSuitableModels();
+    String before = form.dataset().get();
+    context.start(
+        BackgroundTask.unlisted(texts.get("search.dataset"), progress -> api.datasets())
+            .onSuccess(
+                (List<DatasetView> stored) ->
+                    newest
+                        .next(stored)
+                        .filter(name -> before.equals(form.dataset().get()))
+                        .ifPresent(this::select))
+            .onFailure(
+                failure ->
+                    datasetField.show(Optional.empty(), texts.get("training.datasetsUnknown"))));
+  }
+
+  private void select(String name) {
+    if (!dataset.getItems().contains(name)) {
+      dataset.getItems().add(name);
+    }
+    form.dataset().set(name);
+  }
+
   /** Updates the list of datasets and whether a search can start. */
   void clusterChanged() {
     TreeSet<String> names = new TreeSet<>(context.connection().snapshot().get().datasets().all());
@@ -176,7 +205,7 @@ final class NewSearchForm {
   }
 
   /** Asks which model types can learn the chosen dataset. */
-  void loadSuitableModels() {
+  private void loadSuitableModels() {
     String chosen = form.dataset().get();
     context.start(
         BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))

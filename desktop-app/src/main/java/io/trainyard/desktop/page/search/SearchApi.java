@@ -18,6 +18,8 @@ interface SearchApi {
 
   SearchView submit(SearchRequest request);
 
+  List<DatasetView> datasets();
+
   /** Which models can learn a dataset. */
   ModelOptions modelOptions(String dataset);
 
@@ -46,6 +48,11 @@ interface SearchApi {
       @Override
       public SearchView submit(SearchRequest request) {
         return client.get().searches().submit(request);
+      }
+
+      @Override
+      public List<DatasetView> datasets() {
+        return client.get().datasets().list().datasets();
       }
 
       @Override

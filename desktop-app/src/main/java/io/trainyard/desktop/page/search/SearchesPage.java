@@ -130,8 +130,7 @@ public final class SearchesPage extends TitledPage {
 
   private void showForm() {
     setTitle(texts.get("search.new"));
-    form.clusterChanged();
-    form.loadSuitableModels();
+    form.open();
     showActions(back);
     replaceContent(form.node());
   }

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.choice.ModelOptions;
+import io.trainyard.desktop.choice.NewestDataset;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
@@ -38,8 +39,13 @@ final class DatasetChoice {
   private final Label facts = LabelFactory.wrapped("", "caption");
   private final Label choice = LabelFactory.wrapped("", "muted");
   private final HBox node;
+  private final NewestDataset newest = new NewestDataset();
   private List<DatasetView> stored = List.of();
   private boolean loaded;
+
+  /** Whether a dataset was chosen for this visit of the page. */
+  private boolean settled;
+
   private boolean awaitsDefaults;
 
   /**
@@ -63,7 +69,12 @@ final class DatasetChoice {
     box.setAccessibleText(texts.get("training.dataset"));
     box.getItems().setAll(TaskRequest.DEFAULT_DATASET);
     box.valueProperty().bindBidirectional(form.dataset());
-    form.dataset().addListener((o, before, now) -> loadDefaults());
+    form.dataset()
+        .addListener(
+            (o, before, now) -> {
+              settled = true;
+              loadDefaults();
+            });
   }
 
   Node node() {
@@ -90,6 +101,12 @@ final class DatasetChoice {
       box.getItems().add(name);
     }
     form.dataset().set(name);
+    settled = true;
+  }
+
+  /** The next visit opens on a dataset that has been added meanwhile. */
+  void endVisit() {
+    settled = false;
   }
 
   /** Loads the datasets, and then the defaults for the chosen one. */
@@ -124,7 +141,10 @@ final class DatasetChoice {
     box.getItems().retainAll(names);
     names.removeAll(box.getItems());
     box.getItems().addAll(names);
-    loadDefaults();
+    newest
+        .next(datasets)
+        .filter(name -> !settled && !name.equals(form.dataset().get()))
+        .ifPresentOrElse(this::select, this::loadDefaults);
   }
 
   private void loadDefaults() {

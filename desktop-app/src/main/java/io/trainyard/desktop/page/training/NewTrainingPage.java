@@ -283,6 +283,7 @@ public final class NewTrainingPage extends TitledPage {
   public void onHidden() {
     // The next visit starts a new training, not a clone.
     form.forgetParent();
+    dataset.endVisit();
     context.connection().state().removeListener(connectionListener);
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchRequest;
@@ -15,6 +16,7 @@ final class FakeSearchApi implements SearchApi {
   final List<SearchView> searches = new ArrayList<>();
   final List<String> commands = new ArrayList<>();
   final List<SearchRequest> submitted = new ArrayList<>();
+  final List<DatasetView> datasets = new ArrayList<>();
   @Nullable TrainyardException refusal;
 
   @Override
@@ -39,6 +41,11 @@ final class FakeSearchApi implements SearchApi {
     SearchView started = ExampleSearches.search("new", SearchState.RUNNING, 20, List.of());
     searches.add(0, started);
     return started;
+  }
+
+  @Override
+  public List<DatasetView> datasets() {
+    return List.copyOf(datasets);
   }
 
   @Override

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -188,6 +190,23 @@ class SearchesPageTest {
 
     assertThat(api.submitted).hasSize(1);
     assertThat(WindowThread.get(() -> page.title().getValue())).isEqualTo("new");
+  }
+
+  @Test
+  void aNewSearchOpensOnTheNewestDataset() throws Exception {
+    api.datasets.add(Objects.requireNonNull(SampleOptions.photos().dataset()));
+
+    WindowThread.get(
+        () -> {
+          fire("#new-search");
+          window.tasks().doAll();
+          words();
+          fire("#start-search");
+          window.tasks().doAll();
+          return page;
+        });
+
+    assertThat(api.submitted).extracting(SearchRequest::dataset).containsExactly("own");
   }
 
   @Test

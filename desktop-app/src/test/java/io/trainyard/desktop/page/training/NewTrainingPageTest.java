@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import static io.trainyard.desktop.page.SampleOptions.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.choice.ModelOptions;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -232,6 +235,36 @@ class NewTrainingPageTest {
                   .contains("mnist", "digits");
             })
         .get();
+  }
+
+  @Test
+  void opensOnTheNewestOwnDatasetUnlessAnotherWasChosen() throws Exception {
+    List<JsonNode> stored = new CopyOnWriteArrayList<>();
+    master.onEach("/api/v1/datasets", () -> Map.of("datasets", stored));
+    master.on("/api/v1/datasets/", Problem.of(ErrorCode.NOT_FOUND, "There are no defaults."));
+    NewTrainingPage page = WindowThread.get(this::page);
+    stored.addAll(List.of(stored("old", 1), stored("new", 2), stored("mnist", 3)));
+    assertThat(visit(page, () -> {})).isEqualTo("new");
+
+    assertThat(visit(page, () -> page.trainOn("old"))).isEqualTo("old");
+    assertThat(visit(page, () -> {})).isEqualTo("old");
+
+    stored.add(stored("newer", 4));
+    assertThat(visit(page, () -> {})).isEqualTo("newer");
+
+    stored.add(stored("newest", 5));
+    assertThat(visit(page, () -> page.trainOn("newer"))).isEqualTo("newer");
+  }
+
+  private Object visit(NewTrainingPage page, Runnable before) throws Exception {
+    return WindowThread.get(
+        () -> {
+          before.run();
+          page.onShown();
+          window.tasks().doAll();
+          page.onHidden();
+          return ((ComboBox<?>) find(page, "#dataset")).getValue();
+        });
   }
 
   private void storeTable(ModelDefaultsView defaults) throws IOException {
