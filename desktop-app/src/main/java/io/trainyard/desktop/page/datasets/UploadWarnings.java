@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.dataset.ColumnPreview;
+import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.desktop.control.Buttons;
@@ -8,7 +10,10 @@ import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -20,6 +25,12 @@ import javafx.scene.layout.VBox;
 final class UploadWarnings extends VBox {
   private final UploadPreviewViewModel viewModel;
   private final Translations texts;
+
+  /** The columns that were in use when a button was pressed, until its change has arrived. */
+  private List<String> usedBefore = List.of();
+
+  /** The columns that buttons have left out. They are named where their warnings stood. */
+  private final Set<String> leftOut = new LinkedHashSet<>();
 
   UploadWarnings(UploadPreviewViewModel viewModel, Translations texts) {
     super(6);
@@ -48,7 +59,28 @@ final class UploadWarnings extends VBox {
             one ->
                 getChildren()
                     .add(LabelFactory.wrapped(new ImportNoteTexts(texts).of(one), "caption")));
+    showLeftOut(preview);
     setVisible(!getChildren().isEmpty());
+  }
+
+  private void showLeftOut(UploadPreview preview) {
+    leftOut.addAll(usedBefore);
+    usedBefore = List.of();
+    leftOut.retainAll(columns(preview, true));
+    if (!leftOut.isEmpty()) {
+      String sentence = texts.get("datasets.leftOut", String.join(", ", leftOut), leftOut.size());
+      HBox line = LabelFactory.line(12, LabelFactory.wrapped(sentence, "note-text"));
+      line.getStyleClass().add("note-box");
+      StatusTone.NEUTRAL.applyTo(line);
+      getChildren().add(0, line);
+    }
+  }
+
+  private static List<String> columns(UploadPreview preview, boolean leftOut) {
+    return preview.tableColumns().stream()
+        .filter(column -> (column.use() == ColumnUse.LEFT_OUT) == leftOut)
+        .map(ColumnPreview::name)
+        .toList();
   }
 
   private Node line(String sentence, UploadPreview preview) {
@@ -67,7 +99,7 @@ final class UploadWarnings extends VBox {
     String next =
         ForecastChoice.offered(preview).map(new EstimateTexts(texts).verdict()::next).orElse("");
     String title = texts.find(remedy.key(), next).orElseGet(() -> texts.get("datasets.remedy"));
-    Button button = Buttons.of(title, () -> apply(remedy));
+    Button button = Buttons.of(title, () -> apply(remedy, preview));
     button.getStyleClass().add("small");
     if (!remedy.mends()) {
       button.getStyleClass().add("quiet");
@@ -76,7 +108,8 @@ final class UploadWarnings extends VBox {
     return button;
   }
 
-  private void apply(WarningRemedy remedy) {
+  private void apply(WarningRemedy remedy, UploadPreview preview) {
+    usedBefore = columns(preview, false);
     // The focus would go from the disabled button to the name, and scroll the result out of sight.
     Optional.ofNullable(getParent()).ifPresent(Node::requestFocus);
     viewModel.apply(remedy);

@@ -2,6 +2,12 @@ package io.trainyard.desktop.page.datasets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.dataset.DataWarning;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -9,18 +15,22 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,6 +108,39 @@ class DatasetsPageTest {
     // The values of a column are examples, and have a tooltip.
     assertThat(cutOff)
         .allMatch(text -> text.matches(".*(Southampton|Braund|e\\.g\\.|z\\. ?B\\.).*"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void aColumnThatIsLeftOutIsNamedWhereItsWarningStood(Language language) throws Exception {
+    DataWarning leak =
+        DataWarning.of(
+            ImportNote.LABEL_GIVEN_AWAY,
+            Map.of("columnUses", Json.text(Map.of("port", ColumnUse.LEFT_OUT))),
+            "port",
+            "Cherbourg",
+            "yes",
+            "port=left-out");
+    ObjectNode upload = (ObjectNode) Json.tree(Json.bytes(api.staged));
+    upload
+        .withObject("/preview")
+        .putPOJO("dataWarnings", List.of(leak))
+        .putPOJO("warnings", List.of(leak.sentence()));
+    api.staged = Json.read(Json.bytes(upload), StagedUpload.class);
+
+    inPage(
+        language,
+        () -> {
+          root.lookup("#upload-warnings .button").requestFocus();
+          fire("#upload-warnings .button");
+          layOut();
+          Label line = (Label) root.lookup("#upload-warnings .note-text");
+          assertThat(line.getText())
+              .isEqualTo(new Translations(language).get("datasets.leftOut", "port", 1));
+          assertThat(line.localToScene(0, 0).getY()).isBetween(0.0, 300.0);
+          assertThat(KeyboardFocus.isWithin(root.lookup("#upload-warnings").getParent())).isTrue();
+          return true;
+        });
   }
 
   private boolean fire(String id) {
