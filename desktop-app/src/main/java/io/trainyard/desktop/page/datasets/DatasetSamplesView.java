@@ -1,11 +1,10 @@
 package io.trainyard.desktop.page.datasets;
 
-import static io.trainyard.desktop.kind.ItemDrawing.TILE_HEIGHT;
-
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -100,17 +99,8 @@ final class DatasetSamplesView {
     name.setMinWidth(NAME_WIDTH);
     name.setMaxWidth(NAME_WIDTH);
     name.setAlignment(Pos.CENTER_LEFT);
-    // Tiles that do not fit wrap into a second line, which is not shown.
-    FlowPane tiles =
-        new FlowPane(
-            GAP, GAP, samples.stream().limit(MAX_IN_CLASS).map(this::tile).toArray(Node[]::new));
-    tiles.setMinHeight(TILE_HEIGHT);
-    tiles.setPrefHeight(TILE_HEIGHT);
-    tiles.setMaxHeight(TILE_HEIGHT);
-    // Unlike a clipped tile, an invisible one cannot get the keyboard focus.
-    for (Node tile : tiles.getChildren()) {
-      tile.visibleProperty().bind(tile.layoutYProperty().lessThan(TILE_HEIGHT));
-    }
+    Node tiles =
+        new TileLine(samples.stream().limit(MAX_IN_CLASS).map(this::tile).toArray(Node[]::new));
     HBox.setHgrow(tiles, Priority.ALWAYS);
     return LabelFactory.line(12, name, tiles);
   }

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.KeyboardFocus;
@@ -154,20 +152,7 @@ public final class DatasetsPage extends TitledPage {
 
   private void showItems(DatasetEntry.Stored dataset) {
     items.setNote(texts.get("datasets.used", runsOn(dataset.view())));
-    boolean number = dataset.view().numberLabel() != null;
-    List<ClassCount> classes = number ? List.of() : datasetTexts.classBalance(dataset);
-    TagLabel tags = dataset.view().tagLabel();
-    // A number counts as one class with the name of its column.
-    String label =
-        number
-            ? dataset.view().labels().get(0)
-            : tags != null ? tags.column() : texts.get("datasets.label");
-    viewModel
-        .samples()
-        .get()
-        .ifPresentOrElse(
-            list -> items.show(list.columns(), list.samples(), label, classes, tags != null),
-            items::clear);
+    viewModel.samples().get().ifPresentOrElse(list -> items.show(dataset, list), items::clear);
   }
 
   private long runsOn(DatasetView dataset) {

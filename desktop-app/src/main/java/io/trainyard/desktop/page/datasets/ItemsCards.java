@@ -1,7 +1,9 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
@@ -10,6 +12,7 @@ import javafx.scene.layout.VBox;
 
 /** The cards with sample items and, unless the samples show them, with the sizes of the classes. */
 final class ItemsCards extends VBox {
+  private final Translations texts;
   private final DatasetSamplesView samples;
   private final ClassBalanceBars balance;
   private final TitledCard samplesCard;
@@ -46,6 +49,15 @@ final class ItemsCards extends VBox {
       card.note().setText(texts.get(tags ? "datasets.tagBalanceNote" : "datasets.balanceNote"));
       getChildren().add(card);
     }
+  }
+
+  void show(DatasetEntry.Stored dataset, SampleList list) {
+    boolean number = dataset.view().numberLabel() != null;
+    List<ClassCount> classes = number ? List.of() : new DatasetTexts(texts).classBalance(dataset);
+    TagLabel tags = dataset.view().tagLabel();
+    // A number counts as one class with the name of its column.
+    String label = number ? dataset.view().labels().get(0) : tags != null ? tags.column() : texts.get("datasets.label");
+    show(list.columns(), list.samples(), label, classes, tags != null);
   }
 
   void clear() {

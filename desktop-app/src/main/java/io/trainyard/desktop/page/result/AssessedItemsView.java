@@ -2,10 +2,8 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -39,9 +37,7 @@ final class AssessedItemsView extends VBox {
 
   void show(String sentence, List<AssessedItem> items) {
     explanation.setText(sentence);
-    boolean drawn =
-        KindViews.areDrawn(
-            items.stream().map(item -> item.place().item()).filter(Objects::nonNull).toList());
+    boolean drawn = AssessedPictures.areDrawn(items);
     pictures.show(drawn ? items : List.of());
     rows.show(drawn ? List.of() : items);
     List<Node> parts = items.isEmpty() ? List.of(head) : List.of(head, drawn ? pictures : rows);

@@ -2,8 +2,10 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -35,7 +37,12 @@ final class AssessedPictures extends ScrollPane {
     pane.getChildren().setAll(items.stream().map(this::tile).toList());
   }
 
-  private Node tile(AssessedItem item) {
+  static boolean areDrawn(List<AssessedItem> items) {
+    return KindViews.areDrawn(
+        items.stream().map(item -> item.place().item()).filter(Objects::nonNull).toList());
+  }
+
+  Node tile(AssessedItem item) {
     VBox facts =
         new VBox(
             1,

@@ -138,7 +138,10 @@ final class AssessmentCard {
     boolean hasClasses = offer(Tab.CLASSES, !assessment.classes().isEmpty());
     boolean tags = run.scoreMetric() == ScoreMetric.F1;
     button(Tab.CLASSES).setText(texts.get(tags ? "result.tab.tags" : "result.tab.classes"));
-    classes.show(assessment.classes(), tags);
+    classes.show(assessment, List.of(), tags);
+    if (hasClasses) {
+      viewModel.loadSamples(samples -> classes.show(assessment, samples, tags));
+    }
     offer(Tab.CONFUSION, hasClasses && !tags && confusion.show(run, assessment));
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.result;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
 import javafx.geometry.HPos;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -46,6 +47,12 @@ final class BarList extends ScrollPane {
   /** Adds cells to the last line. */
   void extend(Node... cells) {
     grid.addRow(grid.getRowCount() - 1, cells);
+  }
+
+  /** Adds a row of one part, which reaches from a column to the right edge. */
+  void addAcross(Node part, int column) {
+    grid.add(part, column, grid.getRowCount(), GridPane.REMAINING, 1);
+    GridPane.setMargin(part, new Insets(0, 0, 4, 0));
   }
 
   static Node bar(double share) {

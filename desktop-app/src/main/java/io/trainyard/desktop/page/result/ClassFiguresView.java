@@ -1,7 +1,12 @@
 package io.trainyard.desktop.page.result;
 
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.TileLine;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
@@ -9,14 +14,18 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recall and precision of each class or tag, the lowest recall first. Use it on the JavaFX thread.
+ * Recall and precision of each class or tag, the lowest recall first. Items that are drawn, such as
+ * photos, stand below their class, and the worst mistakes follow. Use it on the JavaFX thread.
  */
 final class ClassFiguresView {
   private static final int MAX_CLASSES = 100;
+  private static final int MAX_SAMPLES = 10;
+  private static final int MAX_MISTAKES = 3;
 
   private final Translations texts;
   private final BarList list = new BarList();
@@ -30,7 +39,7 @@ final class ClassFiguresView {
     return list;
   }
 
-  void show(List<ClassFigures> classes, boolean ofTags) {
+  void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
     list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
     list.add(
@@ -45,12 +54,40 @@ final class ClassFiguresView {
           BarList.figure(texts.get("result.classes.threshold"), "caption"),
           BarList.figure(texts.get("result.classes.sureness"), "caption"));
     }
-    classes.stream()
+    assessment.classes().stream()
         .sorted(
             Comparator.comparing(
                 ClassFigures::recall, Comparator.nullsLast(Comparator.naturalOrder())))
         .limit(MAX_CLASSES)
-        .forEach(this::add);
+        .forEach(
+            one -> {
+              add(one);
+              addSamples(one, samples);
+            });
+    addMistakes(assessment.mistakes().items());
+  }
+
+  private void addSamples(ClassFigures one, List<ItemSample> samples) {
+    Node[] tiles =
+        samples.stream()
+            .filter(sample -> sample.label().equals(one.name()))
+            .limit(MAX_SAMPLES)
+            .flatMap(sample -> KindViews.drawing(sample).stream())
+            .map(drawing -> drawing.tile(texts))
+            .toArray(Node[]::new);
+    if (tiles.length > 0) {
+      list.addAcross(new TileLine(tiles), 1);
+    }
+  }
+
+  private void addMistakes(List<AssessedItem> mistakes) {
+    List<AssessedItem> worst = mistakes.stream().limit(MAX_MISTAKES).toList();
+    if (AssessedPictures.areDrawn(worst)) {
+      AssessedPictures pictures = new AssessedPictures(texts);
+      Node[] tiles = worst.stream().map(pictures::tile).toArray(Node[]::new);
+      list.addAcross(LabelFactory.strong(texts.get("result.tab.mistakes")), 0);
+      list.addAcross(new FlowPane(8, 16, tiles), 0);
+    }
   }
 
   private Label heading(String key) {

@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -23,6 +25,8 @@ import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The assessment of a run's model, and what the user does about it. Use it on the JavaFX thread.
@@ -33,6 +37,8 @@ final class ResultViewModel {
 
   /** A model without a threshold answers the more probable class. */
   private static final double NO_THRESHOLD = 0.5;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ResultViewModel.class);
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<Optional<Assessment>> assessment =
@@ -90,6 +96,16 @@ final class ResultViewModel {
                           assessment.set(Optional.of(loaded.assessment()));
                         }))
             .onFailure(cause -> ifShown(shown, () -> failure.set(Optional.of(cause)))));
+  }
+
+  /** Loads some items of the dataset. The result is complete without them. */
+  void loadSamples(Consumer<List<ItemSample>> show) {
+    RunView shown = Objects.requireNonNull(run);
+    String dataset = Objects.requireNonNullElse(shown.datasetId(), shown.dataset());
+    context.start(
+        BackgroundTask.unlisted(dataset, progress -> client().datasets().samples(dataset))
+            .onSuccess((SampleList list) -> ifShown(shown, () -> show.accept(list.samples())))
+            .onFailure(cause -> LOG.atDebug().setCause(cause).log("A result shows no samples")));
   }
 
   private Loaded fetch(RunView of) {

@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
@@ -12,6 +14,7 @@ import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
+import io.trainyard.desktop.page.datasets.RunItemsView;
 import io.trainyard.desktop.page.run.AllowedRunActions.RunAction;
 import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.EstimateTexts;
@@ -64,6 +67,7 @@ public final class RunPage implements SelectedRunsPage {
   private final RunDetailsCard details;
   private final QueuedRunView queued;
   private final PreparationCard preparation;
+  private final RunItemsView items;
   private final RunStatePill pill;
   private final ConfirmationBar confirmationBar;
   private final RunViews views;
@@ -95,13 +99,14 @@ public final class RunPage implements SelectedRunsPage {
     this.details = new RunDetailsCard(context, log);
     this.queued = new QueuedRunView(texts);
     this.preparation = new PreparationCard(texts);
+    this.items = new RunItemsView(context);
     this.pill = new RunStatePill(texts);
     this.confirmationBar = new ConfirmationBar(texts);
     this.files =
         new RunFiles(
             context, viewModel, chooser -> saveDialog.apply(chooser, page.getScene().getWindow()));
     this.networkOnly = LabelFactory.wrapped(texts.get("run.chart.networkOnly"), "caption");
-    VBox training = new VBox(preparation, figures, failure, queued, charts, networkOnly);
+    VBox training = new VBox(preparation, figures, failure, queued, items, charts, networkOnly);
     training.getStyleClass().add("run-column");
     this.views = new RunViews(context, training, details.card(), files);
     build();
@@ -112,13 +117,15 @@ public final class RunPage implements SelectedRunsPage {
   private void build() {
     charts.setPrefHeight(340);
     queued.setPrefHeight(340);
+    items.setPrefHeight(340);
 
     figures.managedProperty().bind(figures.visibleProperty());
-    for (Region part : List.of(charts, queued)) {
+    for (Region part : List.of(charts, queued, items)) {
       part.managedProperty().bind(part.visibleProperty());
       VBox.setVgrow(part, Priority.ALWAYS);
     }
     queued.setVisible(false);
+    items.setVisible(false);
     networkOnly.managedProperty().bind(networkOnly.visibleProperty());
     networkOnly.setVisible(false);
     page.getStyleClass().add("run-page");
@@ -196,6 +203,7 @@ public final class RunPage implements SelectedRunsPage {
       chartSettings.zoom().set(null);
 
       preparation.setVisible(false);
+      items.setVisible(false);
       return;
     }
     if (before == null || !Objects.equals(before.startedAt(), now.startedAt())) {
@@ -226,16 +234,32 @@ public final class RunPage implements SelectedRunsPage {
     RunKeyFigures now =
         new RunKeyFigures(texts, run, viewModel.telemetry().get(), context.clock().instant());
     figures.show(now.all());
-    boolean waits = QueuedRunView.isFor(run);
-    queued.setVisible(waits);
-    charts.setVisible(!waits);
     preparation.show(run);
+    // A run that continues has curves already.
+    boolean prepares =
+        (preparation.isVisible() || loadsEncoder(run))
+            && viewModel.telemetry().get().trainingLoss().size() == 0;
+    boolean waits = QueuedRunView.isFor(run) && !prepares;
+    queued.setVisible(waits);
+    items.setVisible(prepares);
+    charts.setVisible(!waits && !prepares);
     figures.setVisible(!waits && !preparation.isVisible());
+    if (prepares) {
+      items.show(run);
+    }
     if (waits) {
       queued.show(run, context.connection().snapshot().get().runs());
     }
     chartSettings.expectedEnd().set(now.axisEnd());
     log.refresh();
+  }
+
+  /** The moments before and after the encoding, in which the charts would only flash up. */
+  private static boolean loadsEncoder(RunView run) {
+    RunProgress progress = run.progress();
+    return (run.state() == RunState.STARTING || run.state() == RunState.RUNNING)
+        && (progress == null || progress.phase() == RunProgress.Phase.LOADING)
+        && Encoder.of(run.hyperparameters()).isPresent();
   }
 
   private void copyCommand() {

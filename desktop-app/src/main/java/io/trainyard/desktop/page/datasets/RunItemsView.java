@@ -1,0 +1,67 @@
+package io.trainyard.desktop.page.datasets;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.util.Objects;
+import javafx.scene.control.ScrollPane;
+
+/** Some items of the dataset that a run learns. Use it on the JavaFX thread. */
+public final class RunItemsView extends ScrollPane {
+  private final PageContext context;
+  private final Translations texts;
+  private final ItemsCards items;
+  private String asked = "";
+
+  private record Loaded(DatasetView dataset, SampleList list) {}
+
+  public RunItemsView(PageContext context) {
+    this.context = context;
+    this.texts = context.texts();
+    items = new ItemsCards(texts);
+    setContent(items);
+    setFitToWidth(true);
+    setHbarPolicy(ScrollBarPolicy.NEVER);
+    setId("run-items");
+    getStylesheets().add(StyleSheets.sheet("page/datasets/datasets.css"));
+  }
+
+  /** Loads the items once for each run. */
+  public void show(RunView run) {
+    if (asked.equals(run.runId())) {
+      return;
+    }
+    asked = run.runId();
+    items.clear();
+    items.setNote("");
+    context.start(
+        BackgroundTask.unlisted(run.runId(), progress -> load(run))
+            .onSuccess((Loaded loaded) -> ifShown(run, () -> fill(loaded)))
+            .onFailure(
+                failure ->
+                    ifShown(
+                        run, () -> items.setNote(FailureMessage.of(texts, failure).happened()))));
+  }
+
+  private void ifShown(RunView run, Runnable action) {
+    if (asked.equals(run.runId())) {
+      action.run();
+    }
+  }
+
+  private Loaded load(RunView run) {
+    String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
+    DatasetView dataset = context.connection().client().datasets().find(ref);
+    return new Loaded(dataset, DatasetApi.of(context.connection()).samples(dataset));
+  }
+
+  private void fill(Loaded loaded) {
+    items.setNote(loaded.dataset().name());
+    items.show(new DatasetEntry.Stored(loaded.dataset()), loaded.list());
+  }
+}
