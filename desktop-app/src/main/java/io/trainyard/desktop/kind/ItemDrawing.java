@@ -13,4 +13,9 @@ public interface ItemDrawing {
 
   /** The item within a square. */
   Node square(Translations texts, double side);
+
+  /** The item alone, with all the room that it can use. */
+  default Node large(Translations texts) {
+    return square(texts, 4 * TILE_HEIGHT);
+  }
 }

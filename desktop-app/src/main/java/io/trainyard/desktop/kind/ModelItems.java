@@ -2,6 +2,7 @@ package io.trainyard.desktop.kind;
 
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public interface ModelItems {
   /** Whether a model with an encoder can find training items that are like a given file. */
   default boolean hasSimilarItems() {
     return true;
+  }
+
+  /** Draws the only item of a file; empty if the window cannot read it. Blocks. */
+  default Optional<ItemDrawing> drawing(Path file) throws IOException {
+    return Optional.empty();
   }
 
   /** Whether one item can be given to both models. */

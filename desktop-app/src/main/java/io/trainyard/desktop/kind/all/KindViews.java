@@ -42,7 +42,7 @@ public final class KindViews {
 
         @Override
         public ModelItems series(SeriesPreparation series) {
-          return new RecordingItems();
+          return new RecordingItems(series);
         }
 
         @Override

@@ -1,22 +1,37 @@
 package io.trainyard.desktop.kind.recording;
 
+import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
+import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The recordings that a model takes. They can only be given as a file or a folder. */
-public record RecordingItems() implements ModelItems {
+public record RecordingItems(SeriesPreparation preparation) implements ModelItems {
+  /** The master finds the channels of each model in the file. */
+  @Override
+  public boolean sameAs(ModelItems other) {
+    return other instanceof RecordingItems;
+  }
+
+  @Override
+  public Optional<ItemDrawing> drawing(Path file) throws IOException {
+    return RecordingTable.read(file, preparation).map(RecordingDrawing::new);
+  }
+
   @Override
   public String hintKey() {
     return "models.takes.recording";

@@ -2,11 +2,14 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TextTable;
 import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
 /** Rows with the answer first, then what to know about it, then the user's own cells. */
 final class AnsweredRowsView extends TextTable<List<String>> {
@@ -24,7 +27,7 @@ final class AnsweredRowsView extends TextTable<List<String>> {
     getItems().setAll(table.first());
     getColumns().clear();
     int mark = table.columns().size() - AnsweredTable.REMARK_COLUMNS;
-    int answer = mark - (model.predictsNumber() ? PredictedNumber.COLUMNS.size() : 2);
+    int answer = answerColumn(table, model);
     String title =
         model
             .items()
@@ -72,6 +75,27 @@ final class AnsweredRowsView extends TextTable<List<String>> {
       addColumn(
           texts.get("models.file.notes"), row -> new ImportNoteTexts(texts).of(row.get(mark + 1)));
     }
+  }
+
+  private static int answerColumn(AnsweredTable table, ModelDetails model) {
+    int width = model.predictsNumber() ? PredictedNumber.COLUMNS.size() : 2;
+    return table.columns().size() - AnsweredTable.REMARK_COLUMNS - width;
+  }
+
+  /** The answer of the first row, with how sure it is and the notes about it. */
+  Node firstAnswer(AnsweredTable table, ModelDetails model) {
+    List<String> row = table.first().get(0);
+    int at = answerColumn(table, model);
+    boolean number = model.predictsNumber();
+    String sure =
+        number
+            ? texts.get("models.number", amount(row.get(at + 1)), amount(row.get(at + 2)))
+            : texts.get("models.file.probability") + " " + percent(row.get(at + 1));
+    String notes = new ImportNoteTexts(texts).of(row.get(row.size() - 1));
+    return new VBox(
+        2,
+        LabelFactory.wrapped(number ? amount(row.get(at)) : row.get(at), "big-title", "answer"),
+        LabelFactory.wrapped((sure + "\n" + notes).strip(), "muted"));
   }
 
   private String amount(String cell) {

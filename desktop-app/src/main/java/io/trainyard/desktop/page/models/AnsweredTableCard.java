@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
@@ -18,6 +19,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -25,6 +27,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
@@ -47,10 +50,15 @@ final class AnsweredTableCard {
   private final Label notes = LabelFactory.wrapped("", "caption");
   private final Button save;
   private final AnsweredRowsView rows;
+  private final VBox head = new VBox(2);
+  private final StackPane body = new StackPane();
   private final TitledCard card;
   private @Nullable RunningTask task;
   private @Nullable Path answers;
   private boolean ownHistory;
+
+  /** The drawing is that of the file's only item. */
+  private record Answers(AnsweredTable table, Optional<ItemDrawing> drawing) {}
 
   AnsweredTableCard(PageContext context, ModelApi api, Runnable close) {
     this.context = context;
@@ -60,9 +68,9 @@ final class AnsweredTableCard {
     this.save = Buttons.primary(Material2MZ.SAVE_ALT, texts.get("models.file.save"), () -> {});
     save.getStyleClass().add("small");
     notes.managedProperty().bind(notes.textProperty().isNotEmpty());
-    VBox.setVgrow(rows, Priority.ALWAYS);
+    VBox.setVgrow(body, Priority.ALWAYS);
     card =
-        new TitledCard(texts.get("models.file.answers"), new VBox(2, summary, notes), rows)
+        new TitledCard(texts.get("models.file.answers"), head, body)
             .withAction(save)
             .withAction(Buttons.icon(Material2AL.CLOSE, texts.get("models.file.close"), close));
     card.getStyleClass().add("file-answers");
@@ -82,7 +90,8 @@ final class AnsweredTableCard {
     summary.getStyleClass().remove("wrong");
     notes.setText("");
     rows.getItems().clear();
-    rows.setVisible(false);
+    head.getChildren().setAll(summary, notes);
+    body.getChildren().clear();
     save.setDisable(true);
   }
 
@@ -96,8 +105,8 @@ final class AnsweredTableCard {
         context.start(
             BackgroundTask.of(
                     texts.get("models.sorting", model.name()),
-                    progress -> answer(model, file, progress))
-                .onSuccess((AnsweredTable table) -> show(table, model, details, file))
+                    progress -> withDrawing(answer(model, file, progress), details, file))
+                .onSuccess((Answers found) -> show(found, model, details, file))
                 .onFailure(failure -> showProblem(FailureMessage.of(texts, failure).happened())));
     task = started;
     // The status bar can cancel it, too.
@@ -120,7 +129,31 @@ final class AnsweredTableCard {
     return AnsweredTable.read(answers, api.predictFile(model.runId(), file, answers, sent));
   }
 
-  private void show(AnsweredTable table, ModelRow model, ModelDetails details, Path source) {
+  private static Answers withDrawing(AnsweredTable table, ModelDetails details, Path file)
+      throws IOException {
+    return new Answers(table, isOne(table) ? details.items().drawing(file) : Optional.empty());
+  }
+
+  private static boolean isOne(AnsweredTable table) {
+    return table.total() == 1 && table.unanswered() == 0;
+  }
+
+  /** One answer stands out, above its item if that can be drawn. */
+  private void showItems(Answers found, ModelDetails details) {
+    AnsweredTable table = found.table();
+    rows.show(table, details);
+    body.getChildren().setAll(found.drawing().map(item -> item.large(texts)).orElse(rows));
+    if (isOne(table) && !details.containsHistory()) {
+      head.getChildren().set(0, rows.firstAnswer(table, details));
+      if (table.unfamiliar() > 0) {
+        head.getChildren()
+            .add(1, LabelFactory.wrapped(texts.sentences().get("unfamiliar.item"), "warning-text"));
+      }
+    }
+  }
+
+  private void show(Answers found, ModelRow model, ModelDetails details, Path source) {
+    AnsweredTable table = found.table();
     answers = table.file();
     summary.setText(summary(table));
     List<String> sentences =
@@ -133,8 +166,7 @@ final class AnsweredTableCard {
         String.join("\n", sentences.subList(0, Math.min(MAX_NOTES, sentences.size())))
             + (sentences.size() > MAX_NOTES ? " …" : ""));
     notes.setTooltip(new Tooltip(String.join("\n", sentences)));
-    rows.show(table, details);
-    rows.setVisible(true);
+    showItems(found, details);
     save.setDisable(false);
     AnswerSaving saving = new AnswerSaving(context);
     AnswerSaving.Content content = destination -> copy(table.file(), destination);

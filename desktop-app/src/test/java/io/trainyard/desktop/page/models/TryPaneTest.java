@@ -193,8 +193,29 @@ class TryPaneTest {
         "recording,prediction,probability,unfamiliar,notes\r\nrows 1-64,cat,0.9,no,\r\n";
 
     assertThat(after(pane, () -> pane.open(List.of(folder.resolve("walk.ts")))))
-        .contains("1 answer");
+        .contains("cat", "Answer");
     assertThat(api.requests).containsExactly("predict run walk.ts");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void drawsOneRecordingBelowItsAnswer(Language language) throws Exception {
+    List<Feature> channels = List.of(new Feature("x", 0, 1), new Feature("y", 0, 1));
+    SeriesSource source = SeriesSource.of(SeriesSource.Form.FILES);
+    TryPane pane = ready(details(new SeriesPreparation(channels, 64, source, null)), language);
+    Path file = Files.writeString(folder.resolve("up.csv"), "t,x,y\n0,1,5\n1,3,4\n2,2,7\n3,5,1\n");
+    api.answersCsv = "recording,prediction,probability,unfamiliar,notes\r\nup.csv,cat,0.9,yes,\r\n";
+
+    assertThat(after(pane, () -> pane.open(List.of(file))))
+        .contains("cat", "x", "y", new Translations(language).sentences().get("unfamiliar.item"));
+    assertThat(pane.lookup(".recording")).isNotNull();
+    assertThat(pane.lookup(".table-view")).isNull();
+
+    api.answersCsv += "up.csv,dog,0.9,no,\r\n";
+    after(pane, () -> pane.open(List.of(file)));
+    assertThat(pane.lookup(".recording")).isNull();
+    assertThat(pane.lookup(".answer")).isNull();
+    assertThat(pane.lookup(".table-view")).isNotNull();
   }
 
   @Test

@@ -1,0 +1,67 @@
+package io.trainyard.desktop.kind.recording;
+
+import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.contract.dataset.SeriesPreparation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads a recording for display from a plain table with a row for each step. The master reads many
+ * more forms, but does not send back what it has read.
+ */
+final class RecordingTable {
+  private static final long MAX_BYTES = 4_000_000;
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(\\d+([.,]\\d*)?|[.,]\\d+)([eE][-+]?\\d{1,2})?");
+
+  private RecordingTable() {}
+
+  /** Empty unless the table has each channel, by its name or as all its columns. Blocks. */
+  static Optional<RecordingSample> read(Path file, SeriesPreparation preparation)
+      throws IOException {
+    if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
+      return Optional.empty();
+    }
+    List<List<String>> rows = rows(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+    List<String> names = preparation.channelNames();
+    List<String> first = rows.isEmpty() ? List.of() : rows.get(0);
+    boolean unnamed =
+        first.size() == names.size() && first.stream().allMatch(NUMBER.asMatchPredicate());
+    double[][] channels =
+        IntStream.range(0, names.size())
+            .mapToObj(
+                i -> unnamed ? column(rows, i, 0) : column(rows, first.indexOf(names.get(i)), 1))
+            .toArray(double[][]::new);
+    return Arrays.stream(channels).allMatch(values -> values.length > 1)
+        ? Optional.of(RecordingSample.of(preparation, preparation.item(channels)))
+        : Optional.empty();
+  }
+
+  private static List<List<String>> rows(String text) {
+    List<String> lines = text.replaceAll("[\"\\uFEFF]", "").lines().toList();
+    String first = lines.isEmpty() ? "" : lines.get(0);
+    String separator = first.contains("\t") ? "\t" : first.contains(";") ? ";" : ",";
+    return lines.stream()
+        .map(line -> Stream.of(line.split(separator, -1)).map(String::strip).toList())
+        .toList();
+  }
+
+  /** Without its gaps. A row with more cells has a separator within one, and is a gap, too. */
+  private static double[] column(List<List<String>> rows, int at, int firstRow) {
+    return rows.stream()
+        .skip(firstRow)
+        .filter(row -> at >= 0 && row.size() == rows.get(0).size())
+        .map(row -> row.get(at))
+        .filter(NUMBER.asMatchPredicate())
+        .mapToDouble(cell -> Double.parseDouble(cell.replace(',', '.')))
+        .toArray();
+  }
+}
