@@ -1,9 +1,9 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Translations;
@@ -56,7 +56,10 @@ final class ItemsCards extends VBox {
     List<ClassCount> classes = number ? List.of() : new DatasetTexts(texts).classBalance(dataset);
     TagLabel tags = dataset.view().tagLabel();
     // A number counts as one class with the name of its column.
-    String label = number ? dataset.view().labels().get(0) : tags != null ? tags.column() : texts.get("datasets.label");
+    String label =
+        number
+            ? dataset.view().labels().get(0)
+            : tags != null ? tags.column() : texts.get("datasets.label");
     show(list.columns(), list.samples(), label, classes, tags != null);
   }
 

@@ -2,7 +2,9 @@ package io.trainyard.desktop.page.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ItemPage;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -19,8 +21,21 @@ class ClassFiguresViewTest {
         WindowThread.get(
             () -> {
               ClassFiguresView view = new ClassFiguresView(new Translations(Language.ENGLISH));
+              ClassFigures red = new ClassFigures("red", 10, 8, 16, 0.5, 0.8).ofTag(0.37, 0.61);
+              ItemPage none = ItemPage.of(List.of());
               view.show(
-                  List.of(new ClassFigures("red", 10, 8, 16, 0.5, 0.8).ofTag(0.37, 0.61)), true);
+                  new Assessment(
+                      null,
+                      List.of(),
+                      List.of(red),
+                      null,
+                      List.of(),
+                      List.of(),
+                      none,
+                      none,
+                      List.of()),
+                  List.of(),
+                  true);
               return ((ScrollPane) view.node())
                   .getContent().lookupAll(".label").stream()
                       .map(label -> ((Label) label).getText())
