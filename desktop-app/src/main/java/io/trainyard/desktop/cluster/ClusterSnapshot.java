@@ -48,4 +48,8 @@ public record ClusterSnapshot(
   public Optional<RunView> run(String runId) {
     return runs.stream().filter(run -> run.runId().equals(runId)).findFirst();
   }
+
+  public List<String> lostWorkers() {
+    return cluster == null ? List.of() : cluster.lostWorkers();
+  }
 }

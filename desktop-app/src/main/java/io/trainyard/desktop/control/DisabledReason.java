@@ -1,15 +1,15 @@
 package io.trainyard.desktop.control;
 
-import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
 
 /** A button with a tooltip that says why it is disabled, which a disabled node cannot show. */
 public final class DisabledReason extends StackPane {
-  private final Button button;
+  private final ButtonBase button;
   private final Tooltip tooltip = new Tooltip();
 
-  public DisabledReason(Button button) {
+  public DisabledReason(ButtonBase button) {
     super(button);
     this.button = button;
     setMinWidth(USE_PREF_SIZE);

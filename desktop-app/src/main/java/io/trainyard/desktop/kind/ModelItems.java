@@ -37,6 +37,9 @@ public interface ModelItems {
     return equals(other);
   }
 
+  /** A request that a program could send. */
+  ExampleRequest exampleRequest();
+
   /** Creates the card in which the user gives one item. Use it on the JavaFX thread. */
   ItemInput newInput(PageContext context, FileButtons files, Questions questions);
 

@@ -56,7 +56,7 @@ final class Pages implements AutoCloseable {
   SelectedRunsPage run() {
     SelectedRunsPage now = run;
     if (now == null) {
-      now = new RunPage(context);
+      now = new RunPage(context, session.browser());
       run = now;
     }
     return now;

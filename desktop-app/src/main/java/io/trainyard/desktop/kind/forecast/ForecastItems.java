@@ -5,6 +5,7 @@ import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
@@ -53,6 +54,11 @@ public record ForecastItems(ForecastPreparation forecast) implements ModelItems 
   public boolean sameAs(ModelItems other) {
     return other instanceof ForecastItems items
         && items.forecast.source().equals(forecast.source());
+  }
+
+  @Override
+  public ExampleRequest exampleRequest() {
+    return new ExampleRequest(true, "text/csv", "");
   }
 
   @Override

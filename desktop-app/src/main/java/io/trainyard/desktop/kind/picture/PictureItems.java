@@ -1,6 +1,7 @@
 package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.client.FileToClassify;
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
@@ -19,6 +20,11 @@ public record PictureItems(boolean drawable) implements ModelItems {
   @Override
   public String hintKey() {
     return drawable ? "models.takes.drawing" : "models.takes.picture";
+  }
+
+  @Override
+  public ExampleRequest exampleRequest() {
+    return new ExampleRequest(false, "image/jpeg", "@picture.jpg");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trainyard.desktop.kind.recording;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemDrawing;
@@ -35,6 +36,11 @@ public record RecordingItems(SeriesPreparation preparation) implements ModelItem
   @Override
   public String hintKey() {
     return "models.takes.recording";
+  }
+
+  @Override
+  public ExampleRequest exampleRequest() {
+    return ExampleRequest.ofFile("recording.csv");
   }
 
   @Override

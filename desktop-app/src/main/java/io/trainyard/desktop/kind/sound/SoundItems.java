@@ -1,5 +1,6 @@
 package io.trainyard.desktop.kind.sound;
 
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
@@ -30,6 +31,11 @@ public record SoundItems(int samples) implements ModelItems {
   @Override
   public boolean hasSimilarItems() {
     return false;
+  }
+
+  @Override
+  public ExampleRequest exampleRequest() {
+    return ExampleRequest.ofFile("clip.wav");
   }
 
   @Override

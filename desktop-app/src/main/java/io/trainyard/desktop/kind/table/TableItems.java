@@ -2,8 +2,10 @@ package io.trainyard.desktop.kind.table;
 
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.TextFiles;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.kind.ItemInput;
@@ -12,7 +14,9 @@ import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.PageContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The rows that a model takes. If a row is one text and nothing else, so is a .txt file. */
@@ -32,6 +36,14 @@ public record TableItems(TablePreparation table) implements ModelItems {
     return other instanceof TableItems rows
         && rows.table.hasOnlyOneText() == table.hasOnlyOneText()
         && rows.table.learnedColumns().equals(table.learnedColumns());
+  }
+
+  @Override
+  public ExampleRequest exampleRequest() {
+    Map<String, String> row = new LinkedHashMap<>();
+    table.inputs().forEach(input -> row.put(input.name(), input.example()));
+    table.texts().forEach(text -> row.put(text.name(), text.example()));
+    return new ExampleRequest(false, "application/json", Json.text(ItemRequest.ofRow(row)));
   }
 
   @Override

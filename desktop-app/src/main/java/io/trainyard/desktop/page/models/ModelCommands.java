@@ -3,19 +3,14 @@ package io.trainyard.desktop.page.models;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.desktop.control.ConfirmationDialogs;
-import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.text.Translations;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.scene.control.Alert;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputDialog;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +44,6 @@ final class ModelCommands {
 
     items.add(item(texts.get("models.openRun"), () -> context.navigation().openRun(row.runId())));
     if (!row.learning()) {
-      for (ModelFormat format : ModelFormat.values()) {
-        items.add(item(texts.get(format.titleKey()), () -> download(row, format)));
-      }
       items.add(item(texts.get("models.label"), () -> label(row)));
       for (String label : row.labels()) {
         String title = texts.get("models.unlabel", label);
@@ -66,34 +58,6 @@ final class ModelCommands {
     MenuItem item = new MenuItem(text);
     item.setOnAction(event -> action.run());
     return item;
-  }
-
-  void download(ModelRow row, ModelFormat format) {
-    if (row.isForecast() && format == ModelFormat.ONNX) {
-      ForecastNotices.refuseOnnx(context);
-      return;
-    }
-    FileChooser chooser = FileChoosers.file(texts.get("models.downloadThis", row.name()));
-    chooser.setInitialFileName(format.fileName(row.kind(), row.name()));
-    File file = chooser.showSaveDialog(window.get());
-    if (file != null) {
-      viewModel.download(
-          row,
-          format,
-          file.toPath(),
-          texts.get("models.downloadThis", row.name()),
-          done -> downloaded(row, format, done));
-    }
-  }
-
-  void downloaded(ModelRow row, ModelFormat format, Path file) {
-    String title = texts.get("models.downloaded");
-    if (row.isForecast()) {
-      String text = file + "\n" + ForecastNotices.containsHistory(texts);
-      context.notifications().show(UserNotifications.Kind.WARNING, title, text);
-    } else {
-      context.succeeded(title, texts.get(format.savedKey(), file));
-    }
   }
 
   private void label(ModelRow row) {

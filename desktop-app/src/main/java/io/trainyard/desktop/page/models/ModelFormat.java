@@ -1,15 +1,12 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.run.ModelType;
-import java.util.Locale;
 
 /** The formats in which users can download a model. */
 enum ModelFormat {
-  /** For Java programs with DL4J, and for training that continues. */
-  DL4J("models.download", "models.downloadedTo", ".zip"),
-
   /** For programs in most languages, without Trainyard and DL4J. */
-  ONNX("models.downloadOnnx", "models.downloadedOnnx", "-onnx.zip");
+  ONNX("models.save.onnx", "models.saved.onnx", "-onnx.zip"),
+  /** For Java programs with DL4J, and for training that continues. */
+  DL4J("models.save.dl4j", "models.saved.dl4j", ".zip");
 
   private final String titleKey;
   private final String savedKey;
@@ -30,10 +27,9 @@ enum ModelFormat {
     return savedKey;
   }
 
-  /** A name for the file that is safe on each system. */
-  String fileName(ModelType kind, String name) {
+  /** The name of the model, made safe for a file on each system. */
+  String fileName(String name) {
     String safe = name.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[-.]+|[-.]+$", "");
-    String start = kind.name().toLowerCase(Locale.ROOT);
-    return (safe.startsWith(start) ? safe : start + "-" + safe) + ending;
+    return (safe.isEmpty() ? "model" : safe) + ending;
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.desktop.page.TitledPage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
@@ -37,6 +38,7 @@ public final class ModelsPage extends TitledPage {
   private final ModelsViewModel viewModel;
 
   private final Label summary = LabelFactory.of("", "muted");
+  private final SaveModelMenu save;
   private final DisabledReason download;
   private final MenuButton actions = new MenuButton();
   private final ModelCommands commands;
@@ -60,9 +62,8 @@ public final class ModelsPage extends TitledPage {
     this.commands = new ModelCommands(context, viewModel, this::window);
     this.trying = new TryPane(context, api, viewModel.tried(), viewModel::toggle);
     this.table = new ModelsTable(viewModel, texts, context.clock());
-    this.download =
-        new DisabledReason(
-            Buttons.of(Material2MZ.SAVE_ALT, texts.get("models.download"), this::downloadSelected));
+    this.save = new SaveModelMenu(context, api, chooser -> chooser.showSaveDialog(window()));
+    this.download = new DisabledReason(save);
     this.page = build();
     this.node = new ScrollPane(page);
     node.setFitToWidth(true);
@@ -126,6 +127,7 @@ public final class ModelsPage extends TitledPage {
   }
 
   private void updateDownload() {
+    viewModel.onlySelected().filter(row -> !row.learning()).ifPresent(save::offer);
     download.show(
         viewModel
             .onlySelected()
@@ -175,15 +177,10 @@ public final class ModelsPage extends TitledPage {
     return viewModel.onlySelected().orElse(null);
   }
 
-  private void downloadSelected() {
-    ModelRow row = selected();
-    if (row != null && !row.learning()) {
-      commands.download(row, ModelFormat.DL4J);
-    }
-  }
-
   private void openTokens() {
-    PredictTokensView.open(context, window(), List.copyOf(viewModel.rows()));
+    Stream<ModelRow> selectedFirst =
+        Stream.concat(viewModel.onlySelected().stream(), viewModel.rows().stream());
+    PredictTokensView.open(context, window(), selectedFirst.distinct().toList());
   }
 
   private Window window() {

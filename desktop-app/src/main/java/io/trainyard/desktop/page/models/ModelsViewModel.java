@@ -1,22 +1,17 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.CoalescingRequest;
-import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.task.TaskRunner;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -149,26 +144,6 @@ final class ModelsViewModel {
 
   private Optional<ModelRow> row(String runId) {
     return rows.stream().filter(row -> row.runId().equals(runId)).findFirst();
-  }
-
-  /** Downloads the file of a finished model and reports progress. */
-  void download(
-      ModelRow row, ModelFormat format, Path destination, String title, Consumer<Path> done) {
-    String modelId = Objects.requireNonNull(row.modelId());
-    tasks.start(
-        BackgroundTask.<Path>of(
-                title,
-                progress -> {
-                  TransferProgress moved =
-                      (bytes, total) ->
-                          progress.report(
-                              total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN,
-                              "");
-                  api.download(modelId, format, destination, moved);
-                  return destination;
-                })
-            .onSuccess(done)
-            .onFailure(failure -> failureListener.accept(title, failure)));
   }
 
   void label(ModelRow row, String label, String title) {

@@ -6,11 +6,12 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
-import java.net.URI;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows the secret of a token that was just created; takes no space until then. */
 final class NewTokenBox extends VBox {
+  private static final int REQUEST_ROWS = 6;
+
   private final Translations texts;
   private @Nullable String tokenId;
 
@@ -28,26 +31,37 @@ final class NewTokenBox extends VBox {
     managedProperty().bind(visibleProperty());
   }
 
-  void show(NewToken created, URI address) {
+  void show(NewToken created) {
     tokenId = created.token().id();
     getChildren()
         .setAll(
             LabelFactory.wrapped(
                 texts.get("models.token.once", created.token().name()), "note-text"),
-            copyable(created.secret(), texts.get("models.token.secret")),
-            LabelFactory.wrapped(texts.get("models.token.use"), "note-text"),
-            copyable(address.toString(), texts.get("models.token.address")));
+            copyable(new TextField(created.secret()), texts.get("models.token.secret")));
+  }
+
+  /** Adds a command that asks a model, if the token is still shown. */
+  void showRequest(NewToken created, String model, String command) {
+    if (created.token().id().equals(tokenId)) {
+      TextArea lines = new TextArea(command);
+      lines.setWrapText(true);
+      lines.setPrefRowCount(REQUEST_ROWS);
+      getChildren()
+          .addAll(
+              LabelFactory.wrapped(texts.get("models.token.use", model), "note-text"),
+              copyable(lines, texts.get("models.token.request")));
+    }
   }
 
   /** Hides the secret if it is that of this token. */
   void forget(TokenView token) {
     if (token.id().equals(tokenId)) {
+      tokenId = null;
       getChildren().clear();
     }
   }
 
-  private Node copyable(String text, String name) {
-    TextField field = new TextField(text);
+  private Node copyable(TextInputControl field, String name) {
     field.setEditable(false);
     field.setAccessibleText(name);
     field.getStyleClass().add("mono");
@@ -55,7 +69,7 @@ final class NewTokenBox extends VBox {
     Button copy = Buttons.of(texts.get("models.token.copy"), () -> {});
     copy.setOnAction(
         event -> {
-          ClipboardText.copy(text);
+          ClipboardText.copy(field.getText());
           copy.setText(texts.get("models.token.copied"));
         });
     copy.setAccessibleHelp(name);

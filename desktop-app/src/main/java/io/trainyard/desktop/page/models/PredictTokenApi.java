@@ -5,6 +5,8 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.all.KindViews;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
@@ -17,8 +19,11 @@ interface PredictTokenApi {
 
   void revoke(String id);
 
-  /** Where a program sends an item for this model or label. */
-  URI address(String model);
+  /** Where a program sends one item or many for this model or label. */
+  URI address(String model, boolean many);
+
+  /** What the model of a run takes. */
+  ModelItems items(String runId);
 
   /** Calls the connected cluster. */
   static PredictTokenApi of(Supplier<TrainyardClient> client) {
@@ -39,8 +44,14 @@ interface PredictTokenApi {
       }
 
       @Override
-      public URI address(String model) {
-        return client.get().master().resolve(Route.MODEL_PREDICT.with(model));
+      public URI address(String model, boolean many) {
+        Route route = many ? Route.MODEL_PREDICTIONS : Route.MODEL_PREDICT;
+        return client.get().master().resolve(route.with(model));
+      }
+
+      @Override
+      public ModelItems items(String runId) {
+        return KindViews.itemsOf(client.get().models().inputs(runId).anyPreparation());
       }
     };
   }

@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.kind.ExampleRequest;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
@@ -18,7 +19,6 @@ import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +49,7 @@ final class PredictTokensView extends VBox {
   private final PageContext context;
   private final Translations texts;
   private final PredictTokenApi api;
+  private final List<ModelRow> models;
   private final Predicate<TokenView> confirmed;
   private final TextField name = new TextField();
   private final ComboBox<String> scope = new ComboBox<>();
@@ -57,12 +58,11 @@ final class PredictTokensView extends VBox {
   private final NewTokenBox secret;
   private final VBox list = new VBox();
 
-  private record Created(NewToken token, URI address) {}
-
   /**
    * Creates the view and loads the tokens.
    *
-   * @param models those that a token may ask; it can be limited to one of their labels
+   * @param models those that a token may ask; it can be limited to one of their labels. The first
+   *     one that it may ask is in the example
    * @param confirmed asks the user whether to revoke a token
    */
   PredictTokensView(
@@ -73,6 +73,7 @@ final class PredictTokensView extends VBox {
     this.context = context;
     this.texts = context.texts();
     this.api = api;
+    this.models = List.copyOf(models);
     this.confirmed = confirmed;
     this.secret = new NewTokenBox(texts);
     this.create = Buttons.primary(Material2AL.ADD, texts.get("models.token.create"), this::create);
@@ -86,7 +87,7 @@ final class PredictTokensView extends VBox {
         .addAll(
             LabelFactory.wrapped(texts.get("models.token.hint"), "muted"),
             form(models.stream().flatMap(row -> row.labels().stream()).sorted().toList()),
-            historyWarning(models),
+            historyWarning(),
             problem,
             scroll);
     reload();
@@ -138,7 +139,7 @@ final class PredictTokensView extends VBox {
   }
 
   /** Shown while the token could ask a forecast. */
-  private Node historyWarning(List<ModelRow> models) {
+  private Node historyWarning() {
     Node warning = ForecastNotices.historyWarning(texts, false);
     warning
         .visibleProperty()
@@ -171,20 +172,30 @@ final class PredictTokensView extends VBox {
     String label = label();
     create.setDisable(true);
     ErrorMark.show(name, problem, Optional.empty(), "");
-    call(progress -> created(new TokenRequest(given, label)), this::show)
+    call(progress -> api.create(new TokenRequest(given, label)), this::show)
         .onEnd(() -> create.setDisable(false));
   }
 
-  /** The address comes first, because nothing may fail once the only copy of the secret is here. */
-  private Created created(TokenRequest request) {
-    URI address = api.address(Objects.requireNonNullElse(request.label(), "MODEL"));
-    return new Created(api.create(request), address);
-  }
-
-  private void show(Created created) {
-    secret.show(created.token(), created.address());
+  /** The secret comes first, so that its only copy is shown even if the example fails. */
+  private void show(NewToken created) {
+    secret.show(created);
     name.clear();
     reload();
+    String label = created.token().label();
+    models.stream()
+        .filter(row -> label == null || row.labels().contains(label))
+        .findFirst()
+        .ifPresent(
+            row ->
+                call(
+                    progress -> command(created, row),
+                    command -> secret.showRequest(created, row.name(), command)));
+  }
+
+  private String command(NewToken created, ModelRow row) {
+    ExampleRequest example = api.items(row.runId()).exampleRequest();
+    String model = Objects.requireNonNullElse(created.token().label(), row.runId());
+    return example.curl(api.address(model, example.many()), created.secret());
   }
 
   private void reload() {
@@ -199,7 +210,7 @@ final class PredictTokensView extends VBox {
   }
 
   private Node row(TokenView token) {
-    String models =
+    String allowed =
         token.label() == null
             ? texts.get("models.all")
             : texts.get("models.token.only", token.label());
@@ -210,7 +221,7 @@ final class PredictTokensView extends VBox {
     VBox facts =
         new VBox(
             LabelFactory.wrapped(token.name(), "strong"),
-            LabelFactory.caption(models + " · " + age));
+            LabelFactory.caption(allowed + " · " + age));
     HBox row = LabelFactory.line(8, facts, LabelFactory.spacer(), revoke);
     row.getStyleClass().add("row");
     return row;

@@ -147,9 +147,17 @@ final class AssessmentCard {
 
   void showItems(Assessment assessment) {
     offer(Tab.MISTAKES, assessment.mistakes().total() > 0);
-    mistakes.show(assessment.mistakes());
+    mistakes.show(assessment.mistakes(), wrongAnswers(assessment));
     offer(Tab.DOUBTFUL, assessment.doubtfulLabels().total() > 0);
-    doubtful.show(assessment.doubtfulLabels());
+    doubtful.show(assessment.doubtfulLabels(), assessment.doubtfulLabels().total());
+  }
+
+  /** 0 for a number, which is never quite right, and for tags, of which an item has several. */
+  private static long wrongAnswers(Assessment assessment) {
+    Estimate estimate = assessment.estimate();
+    return estimate != null && estimate.tags() != null
+        ? 0
+        : assessment.classes().stream().mapToLong(one -> one.items() - one.correct()).sum();
   }
 
   /** Does nothing if the model has no stored mistakes. */

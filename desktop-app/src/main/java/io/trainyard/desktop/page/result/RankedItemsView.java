@@ -32,8 +32,19 @@ final class RankedItemsView {
     return items;
   }
 
-  void show(ItemPage page) {
+  /**
+   * Shows the loaded items.
+   *
+   * @param all how many such items there are, of which the model may keep fewer; 0 if not known
+   */
+  void show(ItemPage page, long all) {
     more.setVisible(page.items().size() < page.total());
-    items.show(texts.get("result.list." + key, page.items().size(), page.total()), page.items());
+    int shown = page.items().size();
+    String sentence =
+        all < page.total()
+            ? texts.get("result.list.worst", shown)
+            : texts.get("result.list." + key, shown, all);
+    String kept = all > page.total() ? " " + texts.get("result.list.kept", page.total()) : "";
+    items.show(sentence + kept, page.items());
   }
 }

@@ -25,8 +25,8 @@ public final class AllowedRunActions {
           EnumSet.of(RunAction.PAUSE, RunAction.STEER, RunAction.CANCEL, RunAction.CLONE);
       case PAUSING, PAUSED ->
           EnumSet.of(RunAction.RESUME, RunAction.STEER, RunAction.CANCEL, RunAction.CLONE);
-      case SUCCEEDED, FAILED, CANCELLED ->
-          EnumSet.of(RunAction.RETRY, RunAction.CONTINUE, RunAction.CLONE);
+      case SUCCEEDED -> EnumSet.of(RunAction.CONTINUE, RunAction.CLONE);
+      case FAILED, CANCELLED -> EnumSet.of(RunAction.RETRY, RunAction.CONTINUE, RunAction.CLONE);
     };
   }
 }

@@ -105,7 +105,8 @@ final class RunDetailsCard {
     fact(facts, "model", new RunTexts(texts).model(run));
     fact(facts, "dataset", dataset);
     HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
-    WorkerFacts workers = new WorkerFacts(texts, run);
+    WorkerFacts workers =
+        new WorkerFacts(texts, run, context.connection().snapshot().get().lostWorkers());
     workers.workers().ifPresent(text -> fact(facts, "workers", text));
     workers.threads().ifPresent(text -> fact(facts, "threads", text));
     workers.speeds().forEach((worker, speed) -> facts.add(new Fact(worker, speed)));

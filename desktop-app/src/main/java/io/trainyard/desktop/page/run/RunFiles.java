@@ -4,13 +4,15 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.page.PageContext;
-import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.shell.UserNotifications.Action;
+import io.trainyard.desktop.shell.UserNotifications.Kind;
 import io.trainyard.desktop.text.Translations;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
@@ -21,44 +23,30 @@ import javafx.stage.FileChooser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves the model, the report, the metrics or the charts of the shown run.
+ * Saves the report, the metrics or the charts of the shown run.
  *
  * @param saveDialog asks for the file to write; null if the user cancels
+ * @param browser opens an address with the program that the system has for it
  */
 record RunFiles(
-    PageContext context, RunViewModel viewModel, Function<FileChooser, @Nullable File> saveDialog) {
+    PageContext context,
+    RunViewModel viewModel,
+    Function<FileChooser, @Nullable File> saveDialog,
+    Consumer<String> browser) {
   /** Keeps exported charts sharp in print and on high-resolution screens. */
   private static final double CHART_SCALE = 2;
 
   /** Writes a file about a run. Blocking. */
   private interface Writer {
-    void write(RunView run, Path file, TaskProgressReporter progress) throws IOException;
-  }
-
-  void saveModel() {
-    save(
-        "-onnx",
-        "zip",
-        (run, file, progress) ->
-            context
-                .connection()
-                .client()
-                .models()
-                .downloadOnnx(
-                    Objects.requireNonNull(run.result()).modelId(),
-                    file,
-                    (bytes, total) ->
-                        progress.report(
-                            total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN,
-                            "")));
+    void write(RunView run, Path file) throws IOException;
   }
 
   void saveReport() {
-    save("", "html", (run, file, progress) -> runs().downloadReport(run.runId(), file));
+    save("html", (run, file) -> runs().downloadReport(run.runId(), file));
   }
 
   void saveMetrics() {
-    save("", "csv", (run, file, progress) -> ChartExport.csv(runs(), run.runId(), file));
+    save("csv", (run, file) -> ChartExport.csv(runs(), run.runId(), file));
   }
 
   void saveCharts(Node charts) {
@@ -66,28 +54,38 @@ record RunFiles(
     noGround.setFill(Color.TRANSPARENT);
     noGround.setTransform(Transform.scale(CHART_SCALE, CHART_SCALE));
     BufferedImage picture = SwingFXUtils.fromFXImage(charts.snapshot(noGround, null), null);
-    save("", "png", (run, file, progress) -> ChartExport.png(picture, file));
+    save("png", (run, file) -> ChartExport.png(picture, file));
   }
 
   private RunsClient runs() {
     return context.connection().client().runs();
   }
 
-  private void save(String suffix, String ending, Writer writer) {
+  private void save(String ending, Writer writer) {
     Translations texts = context.texts();
     RunView run = viewModel.run().get();
     FileChooser chooser = FileChoosers.file(texts.get("run.export"));
-    chooser.setInitialFileName(viewModel.title().get() + suffix + "." + ending);
+    chooser.setInitialFileName(viewModel.title().get() + "." + ending);
     chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(ending, "*." + ending));
     File file = run == null ? null : saveDialog.apply(chooser);
     if (run != null && file != null) {
       context.run(
           texts.get("run.export"),
           progress -> {
-            writer.write(run, file.toPath(), progress);
+            writer.write(run, file.toPath());
             return file;
           },
-          done -> context.succeeded(texts.get("run.export.done"), done.toString()));
+          this::saved);
     }
+  }
+
+  private void saved(File file) {
+    Translations texts = context.texts();
+    Action open =
+        new Action(
+            texts.get("run.export.open"), () -> browser.accept(file.toPath().toUri().toString()));
+    context
+        .notifications()
+        .show(Kind.SUCCESS, texts.get("run.export.done"), file.toString(), List.of(open));
   }
 }

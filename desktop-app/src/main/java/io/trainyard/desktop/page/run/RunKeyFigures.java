@@ -22,8 +22,17 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the six key figures above the charts of a run. */
-record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, Instant now) {
+/**
+ * Computes the six key figures above the charts of a run.
+ *
+ * @param lostWorkers those that the cluster misses
+ */
+record RunKeyFigures(
+    Translations texts,
+    RunView run,
+    RunTelemetry telemetry,
+    Instant now,
+    List<String> lostWorkers) {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** Charts show the whole length of a run with at most eight times as many iterations. */
@@ -177,8 +186,15 @@ record RunKeyFigures(Translations texts, RunView run, RunTelemetry telemetry, In
 
   private String peak(String highest) {
     Metric.Iteration newest = telemetry.newest();
-    Integer workers = newest == null ? null : newest.workers();
-    return workers == null
+    Integer shares = newest == null ? null : newest.workers();
+    // A metric counts the shares of a batch, which stay when a worker is lost.
+    int workers =
+        shares == null
+            ? 1
+            : new WorkerFacts(texts, run, lostWorkers)
+                .presentCount()
+                .orElseGet(() -> run.state().isTerminal() ? shares : 1);
+    return workers == 1
         ? texts.get("run.figure.peak", highest)
         : texts.get("run.figure.workers", workers, highest);
   }

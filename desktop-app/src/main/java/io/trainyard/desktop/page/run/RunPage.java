@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
@@ -79,16 +80,20 @@ public final class RunPage implements SelectedRunsPage {
   private final Timeline refreshTimer =
       new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
 
-  public RunPage(PageContext context) {
-    this(context, FileChooser::showSaveDialog);
+  public RunPage(PageContext context, Consumer<String> browser) {
+    this(context, browser, FileChooser::showSaveDialog);
   }
 
   /**
    * Creates the page.
    *
+   * @param browser opens a saved file by its address
    * @param saveDialog asks for the file to write; null if the user cancels
    */
-  RunPage(PageContext context, BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
+  RunPage(
+      PageContext context,
+      Consumer<String> browser,
+      BiFunction<FileChooser, Window, @Nullable File> saveDialog) {
 
     this.context = context;
     this.texts = context.texts();
@@ -104,7 +109,10 @@ public final class RunPage implements SelectedRunsPage {
     this.confirmationBar = new ConfirmationBar(texts);
     this.files =
         new RunFiles(
-            context, viewModel, chooser -> saveDialog.apply(chooser, page.getScene().getWindow()));
+            context,
+            viewModel,
+            chooser -> saveDialog.apply(chooser, page.getScene().getWindow()),
+            browser);
     this.networkOnly = LabelFactory.wrapped(texts.get("run.chart.networkOnly"), "caption");
     VBox training = new VBox(preparation, figures, failure, queued, items, charts, networkOnly);
     training.getStyleClass().add("run-column");
@@ -232,7 +240,12 @@ public final class RunPage implements SelectedRunsPage {
       return;
     }
     RunKeyFigures now =
-        new RunKeyFigures(texts, run, viewModel.telemetry().get(), context.clock().instant());
+        new RunKeyFigures(
+            texts,
+            run,
+            viewModel.telemetry().get(),
+            context.clock().instant(),
+            context.connection().snapshot().get().lostWorkers());
     figures.show(now.all());
     preparation.show(run);
     // A run that continues has curves already.

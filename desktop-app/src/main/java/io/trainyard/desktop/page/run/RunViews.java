@@ -5,9 +5,9 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.models.SaveModelMenu;
 import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.result.ResultView;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
@@ -20,9 +20,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
-import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 
 /**
  * The tabs of a run's page: its training and its log, and once it has succeeded, its result and its
@@ -36,7 +36,7 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton resultTab;
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
-  private final Button export;
+  private final SaveModelMenu saveModel;
   private final HBox actions;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files) {
@@ -44,9 +44,10 @@ final class RunViews extends VBox implements AutoCloseable {
     result = new ResultView(context);
     tryPane = new TryPane(context);
     resultTab = add("run-result", texts.get("run.view.result"), result);
-    tryTab = add("run-try-tab", texts.get("run.view.try"), tryPane);
+    tryTab = add("run-try", texts.get("run.view.try"), tryPane);
     trainingTab = add("run-training", texts.get("run.view.training"), training);
     add("run-log", texts.get("run.view.log"), log);
+    tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
     tryTab.setOnAction(event -> openTry());
     // The fields appear only when the model has said what it takes.
     tryPane
@@ -57,7 +58,7 @@ final class RunViews extends VBox implements AutoCloseable {
                 openTry();
               }
             });
-    export = Buttons.of(Material2OutlinedMZ.SAVE_ALT, texts.get("run.model"), files::saveModel);
+    saveModel = new SaveModelMenu(context, files.saveDialog());
     actions = actions(texts, files);
     tabs.getStyleClass().add("view-tabs");
     views.setMinSize(0, 0);
@@ -80,17 +81,11 @@ final class RunViews extends VBox implements AutoCloseable {
   }
 
   private HBox actions(Translations texts, RunFiles files) {
-    Button tryIt = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("run.try"), this::openTry);
-    tryIt.setId("run-try");
-    tryIt.visibleProperty().bind(tryTab.selectedProperty().not());
-    export.managedProperty().bind(export.visibleProperty());
-    export.setId("run-export");
-    export.setTooltip(new Tooltip(texts.get("run.model.hint")));
     Button report =
         Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), files::saveReport);
     report.setId("run-report");
     report.setTooltip(new Tooltip(texts.get("run.report.hint")));
-    return LabelFactory.line(8, tryIt, export, report);
+    return LabelFactory.line(8, saveModel, report);
   }
 
   @Override
@@ -109,8 +104,6 @@ final class RunViews extends VBox implements AutoCloseable {
   void show(@Nullable RunView before, @Nullable RunView now) {
     boolean done = now != null && now.result() != null;
     actions.setVisible(done);
-    // A forecast has no ONNX form; the page Models says why.
-    export.setVisible(now == null || !EstimateTexts.isForecast(now));
     CardTabs.offer(resultTab, done);
     CardTabs.offer(tryTab, done);
     if (!done && (before == null || resultTab.isSelected() || tryTab.isSelected())) {
@@ -119,6 +112,7 @@ final class RunViews extends VBox implements AutoCloseable {
     if (now != null && done && (before == null || before.result() == null)) {
       result.show(now);
       tryPane.show(now);
+      saveModel.show(now);
       // Otherwise the focus of the hidden view would move on to a button that starts a run.
       if (isFocusWithin()) {
         resultTab.requestFocus();

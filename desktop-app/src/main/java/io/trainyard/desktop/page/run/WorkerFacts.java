@@ -15,8 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes the workers that learn a run together, or have learned it. */
-record WorkerFacts(Translations texts, RunView run) {
+/**
+ * Describes the workers that learn a run together, or have learned it.
+ *
+ * @param lost the workers that the cluster misses, whose last figures a run may still report
+ */
+record WorkerFacts(Translations texts, RunView run, List<String> lost) {
 
   /**
    * How many workers learn the run now or have learned it; empty if it was one, unless more were
@@ -25,11 +29,24 @@ record WorkerFacts(Translations texts, RunView run) {
   Optional<String> workers() {
     CodedReason limit = run.workerLimit();
     if (limit == null) {
-      return changes().or(() -> current().map(workers -> Integer.toString(workers.count())));
+      return changes().or(() -> current().map(this::present));
     }
     String counts = changes().orElse("1");
     return Optional.of(
         ReasonTexts.text(texts, limit).map(why -> counts + ", " + why).orElse(counts));
+  }
+
+  /** Such as "2", or "1 of 2" while the run's own worker learns the share of a missing one. */
+  private String present(RunWorkers workers) {
+    int present = presentCount().orElse(workers.count());
+    return present < workers.count()
+        ? texts.get("run.figure.of", present, workers.count())
+        : Integer.toString(present);
+  }
+
+  /** How many workers contribute now; empty unless several were meant to. */
+  Optional<Integer> presentCount() {
+    return current().map(workers -> Math.max(1, speeds().size()));
   }
 
   private Optional<String> changes() {
@@ -50,9 +67,8 @@ record WorkerFacts(Translations texts, RunView run) {
   /** What each worker contributes now, by its name. */
   Map<String, String> speeds() {
     Map<String, String> speeds = new LinkedHashMap<>();
-    current()
-        .map(RunWorkers::speeds)
-        .orElse(List.of())
+    current().map(RunWorkers::speeds).orElse(List.of()).stream()
+        .filter(worker -> !lost.contains(worker.worker()))
         .forEach(worker -> speeds.put(worker.worker(), speed(worker)));
     return speeds;
   }

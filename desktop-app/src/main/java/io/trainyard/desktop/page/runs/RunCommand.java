@@ -52,7 +52,8 @@ enum RunCommand {
       case PAUSE -> !ended && run.state() != RunState.PAUSED && run.state() != RunState.PAUSING;
       case RESUME -> run.state() == RunState.PAUSED || run.state() == RunState.PAUSING;
       case CANCEL, STEER -> !ended;
-      case RETRY, CONTINUE, EXPORT, REMOVE -> ended;
+      case RETRY -> ended && run.state() != RunState.SUCCEEDED;
+      case CONTINUE, EXPORT, REMOVE -> ended;
       case ARCHIVE -> ended && !run.archived();
       case UNARCHIVE -> run.archived();
     };

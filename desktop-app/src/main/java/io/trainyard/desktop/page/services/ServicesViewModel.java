@@ -197,7 +197,24 @@ record ServicesViewModel(
         .filter(service -> service.name().equals(worker.workerId()))
         .filter(service -> !service.isUp() && service.state() != State.SILENT)
         .findFirst()
-        .map(service -> localService(service, Optional.empty()));
+        .map(service -> localService(service, Optional.empty()))
+        .map(process -> lostOr(worker, process));
+  }
+
+  /** Every page calls a worker lost until the master hears from it, whatever its process does. */
+  private ServiceSummary lostOr(WorkerView worker, ServiceSummary process) {
+    WorkerActivity activity = WorkerActivity.of(worker, snapshot);
+    if (activity.state() != WorkerActivity.State.LOST) {
+      return process;
+    }
+    List<String> facts = new ArrayList<>(process.facts());
+    facts.add(0, texts.get("services.process", process.word()));
+    return new ServiceSummary(
+        process.name(),
+        process.address(),
+        StatusTone.of(activity.state()),
+        texts.get(activity.key()),
+        facts);
   }
 
   private ServiceSummary worker(WorkerView worker) {

@@ -151,8 +151,7 @@ class ModelsPageTest {
 
     List<String> offered = WindowThread.get(() -> offered(shown(Theme.DARK)));
 
-    assertThat(offered)
-        .contains("Download as ONNX", "Add label…", "Remove label production", "Delete…");
+    assertThat(offered).contains("Add label…", "Remove label production", "Delete…");
   }
 
   @Test
@@ -270,8 +269,8 @@ class ModelsPageTest {
 
   @Test
   void createsSafeFileNames() {
-    assertThat(ModelFormat.DL4J.fileName(ModelType.CNN, "../a b/ü")).isEqualTo("cnn-a-b.zip");
-    assertThat(ModelFormat.ONNX.fileName(ModelType.MLP, "mlp 3f2a")).isEqualTo("mlp-3f2a-onnx.zip");
+    assertThat(ModelFormat.DL4J.fileName("../a b/ü")).isEqualTo("a-b.zip");
+    assertThat(ModelFormat.ONNX.fileName("?")).isEqualTo("model-onnx.zip");
   }
 
   private ModelsPage shown(Theme theme) {

@@ -14,7 +14,6 @@ import io.trainyard.desktop.kind.picture.PictureItems;
 import io.trainyard.desktop.kind.table.TableItems;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.task.ManualTaskExecutor;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -171,12 +170,10 @@ class ModelsViewModelTest {
   }
 
   @Test
-  void downloadsLabelsAndDeletesAndReportsFailures() {
+  void labelsAndDeletesAndReportsFailures() {
     finished("a");
     ModelRow row = models.rows().get(0);
-    List<Path> done = new ArrayList<>();
 
-    models.download(row, ModelFormat.ONNX, Path.of("m.zip"), "Download", done::add);
     models.label(row, "production", "Label");
     models.unlabel(row, "production", "Unlabel");
     held.doAll();
@@ -185,9 +182,7 @@ class ModelsViewModelTest {
     held.doAll();
 
     assertThat(api.requests)
-        .containsExactly(
-            "download feeda ONNX m.zip", "label a production", "unlabel a production", "remove a");
-    assertThat(done).containsExactly(Path.of("m.zip"));
+        .containsExactly("label a production", "unlabel a production", "remove a");
     assertThat(failures).containsExactly("Remove: No master answers.");
   }
 

@@ -11,6 +11,8 @@ import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.kind.ModelItems;
+import io.trainyard.desktop.kind.picture.PictureItems;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -27,6 +29,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,7 @@ class PredictTokensViewTest {
   private final FakeWindow window = new FakeWindow();
   private final List<TokenView> tokens = new ArrayList<>();
   private boolean agrees;
+  private boolean broken;
   private PredictTokensView view;
 
   @BeforeEach
@@ -87,14 +91,34 @@ class PredictTokensViewTest {
     after(() -> ((ComboBox<?>) view.lookup("#token-scope")).getSelectionModel().select(1));
 
     assertThat(after(() -> create(" shop ")))
-        .contains("shop", "secret-of-shop", "http://master/production");
+        .contains(
+            "shop",
+            "secret-of-shop",
+            """
+        curl 'http://master/production/predict' \\
+          -H 'Authorization: Bearer secret-of-shop' \\
+          -H 'Content-Type: image/jpeg' \\
+          --data-binary '@picture.jpg'\
+        """);
     assertThat(tokens).extracting(TokenView::label).containsExactly("production");
 
     assertThat(after(this::revoke)).contains("shop", "secret-of-shop");
     agrees = true;
     assertThat(after(this::revoke))
         .contains("No predict tokens yet.")
-        .doesNotContain("secret-of-shop");
+        .noneMatch(text -> text.contains("secret-of-shop"));
+  }
+
+  @Test
+  void aTokenForAllModelsAsksTheFirstOne() throws Exception {
+    assertThat(after(() -> create("shop"))).anyMatch(text -> text.contains("master/a/predict'"));
+  }
+
+  @Test
+  void showsTheSecretAlsoIfThereIsNoExample() throws Exception {
+    broken = true;
+
+    assertThat(after(() -> create("shop"))).contains("secret-of-shop", "It is gone.");
   }
 
   @Test
@@ -137,7 +161,8 @@ class PredictTokensViewTest {
           view.applyCss();
           return Stream.concat(
                   view.lookupAll(".label").stream().map(label -> ((Label) label).getText()),
-                  view.lookupAll(".mono").stream().map(field -> ((TextField) field).getText()))
+                  view.lookupAll(".mono").stream()
+                      .map(field -> ((TextInputControl) field).getText()))
               .toList();
         });
   }
@@ -165,8 +190,16 @@ class PredictTokensViewTest {
     }
 
     @Override
-    public URI address(String model) {
-      return URI.create("http://master/" + model);
+    public URI address(String model, boolean many) {
+      return URI.create("http://master/" + model + (many ? "/predictions" : "/predict"));
+    }
+
+    @Override
+    public ModelItems items(String runId) {
+      if (broken) {
+        throw new TrainyardException(ErrorCode.MODEL_NOT_FOUND, "It is gone.");
+      }
+      return new PictureItems(false);
     }
   }
 }

@@ -149,6 +149,7 @@ class ResultViewTest {
 
     press("Show the mistakes");
     assertThat(texts()).contains("line 17", "no · 97 %", "age", "22", "Braund");
+    assertThat(texts()).anyMatch(text -> text.startsWith("1 of 14 mistakes"));
     press("Show more");
 
     assertThat(master.query(MODEL + "/assessment")).contains("offset=1");

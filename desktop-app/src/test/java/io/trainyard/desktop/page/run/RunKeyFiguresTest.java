@@ -73,7 +73,8 @@ class RunKeyFiguresTest {
             "a",
             RunState.RUNNING,
             json -> json.putPOJO("progress", progress).remove(List.of("result", "endedAt")));
-    return new RunKeyFigures(translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90));
+    return new RunKeyFigures(
+        translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90), List.of());
   }
 
   @Test
@@ -93,7 +94,7 @@ class RunKeyFiguresTest {
     telemetry.metrics(ExampleRun.metrics().metrics());
     RunView run = SampleRuns.estimated("a", 0.612, 0.65);
 
-    assertThat(new RunKeyFigures(translations, run, telemetry, Instant.EPOCH).all())
+    assertThat(new RunKeyFigures(translations, run, telemetry, Instant.EPOCH, List.of()).all())
         .contains(new RunKeyFigures.KeyFigure("Expected accuracy", "61 %", "guessing: 50 %"));
   }
 
@@ -109,7 +110,8 @@ class RunKeyFiguresTest {
             });
 
     RunKeyFigures figures =
-        new RunKeyFigures(translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90));
+        new RunKeyFigures(
+            translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90), List.of());
 
     assertThat(figures.all()).contains(new KeyFigure("Epoch", "8 of 20", "stopped early"));
   }
@@ -128,7 +130,8 @@ class RunKeyFiguresTest {
                     List.of(new Steering(SteerKey.EPOCHS, 1, 7, ExampleRun.STARTED, 440L))));
 
     RunKeyFigures figures =
-        new RunKeyFigures(translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90));
+        new RunKeyFigures(
+            translations, run, telemetry, ExampleRun.STARTED.plusSeconds(90), List.of());
 
     assertThat(value(figures, "Epoch")).isEqualTo("2 of 2");
   }
@@ -185,7 +188,11 @@ class RunKeyFiguresTest {
 
   private RunKeyFigures figures(RunState state) {
     return new RunKeyFigures(
-        translations, ExampleRun.run(state), telemetry, ExampleRun.STARTED.plusSeconds(90));
+        translations,
+        ExampleRun.run(state),
+        telemetry,
+        ExampleRun.STARTED.plusSeconds(90),
+        List.of());
   }
 
   private static String value(RunKeyFigures figures, String title) {

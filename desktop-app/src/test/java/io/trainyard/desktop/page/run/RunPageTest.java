@@ -37,6 +37,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -54,9 +55,9 @@ class RunPageTest {
       new TestMaster()
           .on("/api/v1/runs/" + ExampleRun.ID, ExampleRun.run(RunState.SUCCEEDED))
           .on("/api/v1/runs/" + ExampleRun.ID + "/metrics", ExampleRun.metrics())
-          .on("/api/v1/runs/" + ExampleRun.ID + "/logs", ExampleRun.logs())
-          .on("/api/v1/runs/" + ExampleRun.ID + "/retry", ExampleRun.run(RunState.QUEUED));
+          .on("/api/v1/runs/" + ExampleRun.ID + "/logs", ExampleRun.logs());
   private final List<String> opened = new ArrayList<>();
+  private final List<UserNotifications.Action> offered = new ArrayList<>();
   private PageContext context;
   private RunPage page;
   private TaskRunner taskRunner;
@@ -74,6 +75,7 @@ class RunPageTest {
             () ->
                 new RunPage(
                     context,
+                    opened::add,
                     (chooser, owner) -> folder.resolve(chooser.getInitialFileName()).toFile()));
     onWindow(
         () -> {
@@ -131,25 +133,41 @@ class RunPageTest {
   }
 
   @Test
-  void retriesARunAndOpensTheNewOne() throws Exception {
+  void aRunThatSucceededOffersNoRetryAndOneWayToTryIt() throws Exception {
     await().atMost(LIMIT).until(() -> texts().contains("3 m 10 s"));
 
-    onWindow(
-        () -> {
-          page.actions().stream()
-              .filter(Button.class::isInstance)
-              .map(Button.class::cast)
-              .filter(button -> button.getText().equals("Retry"))
-              .forEach(Button::fire);
-          return page;
-        });
-
-    await().atMost(LIMIT).until(() -> opened.contains(ExampleRun.ID));
-    assertThat(master.requests()).contains("POST /api/v1/runs/" + ExampleRun.ID + "/retry");
+    assertThat(onWindow(() -> retry().isVisible())).isFalse();
+    assertThat(
+            onWindow(
+                () ->
+                    page.node().lookupAll(".button, .toggle-button").stream()
+                        .map(node -> ((Labeled) node).getText())
+                        .toList()))
+        .containsOnlyOnce("Try it")
+        .doesNotContain("Try");
   }
 
   @Test
-  void saysWhyARunHasFailedUntilAnotherIsShown() throws Exception {
+  void retriesAFailedRunAndOpensTheNewOne() throws Exception {
+    master.on("/api/v1/runs/broken/retry", ExampleRun.run(RunState.QUEUED));
+    showFailedRun();
+
+    assertThat(onWindow(() -> retry().isVisible())).isTrue();
+    WaitForAsyncUtils.asyncFx(() -> retry().fire()).get();
+
+    await().atMost(LIMIT).until(() -> opened.contains(ExampleRun.ID));
+    assertThat(master.requests()).contains("POST /api/v1/runs/broken/retry");
+  }
+
+  private Button retry() {
+    return page.actions().stream()
+        .map(Button.class::cast)
+        .filter(button -> button.getText().equals("Retry"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void showFailedRun() throws Exception {
     String path = "/api/v1/runs/broken";
     master
         .on(
@@ -161,6 +179,11 @@ class RunPageTest {
 
     showRun("broken");
     await().atMost(LIMIT).until(() -> texts().contains("It broke."));
+  }
+
+  @Test
+  void saysWhyARunHasFailedUntilAnotherIsShown() throws Exception {
+    showFailedRun();
 
     showRun(ExampleRun.ID);
     assertThat(onWindow(() -> page.node().lookup(".note-box").getParent().isVisible())).isFalse();
@@ -184,7 +207,7 @@ class RunPageTest {
             () -> {
               logarithm(page).fire();
               page.onHidden();
-              RunPage next = new RunPage(context);
+              RunPage next = new RunPage(context, opened::add);
               boolean selected = logarithm(next).isSelected();
               next.close();
               return selected;
@@ -203,7 +226,7 @@ class RunPageTest {
   }
 
   @Test
-  void savesTheReportInTheChosenFile() throws Exception {
+  void savesTheReportInTheChosenFileAndOpensIt() throws Exception {
     byte[] html = "<!doctype html><h1>Größe</h1>".getBytes(StandardCharsets.UTF_8);
     master.on("/api/v1/runs/" + ExampleRun.ID + "/report", html);
     await().atMost(LIMIT).until(() -> texts().contains("3 m 10 s"));
@@ -217,6 +240,8 @@ class RunPageTest {
     String saved = context.texts().get("run.export.done");
     await().atMost(LIMIT).until(() -> onWindow(() -> opened.contains(saved)));
     assertThat(folder.resolve("fashion-cnn-7.html")).hasBinaryContent(html);
+    offered.get(0).run().run();
+    assertThat(opened).endsWith(folder.resolve("fashion-cnn-7.html").toUri().toString());
   }
 
   @Test
@@ -324,6 +349,7 @@ class RunPageTest {
 
     @Override
     public void show(Notification notification) {
+      offered.addAll(notification.actions());
       opened.add(notification.title());
     }
 

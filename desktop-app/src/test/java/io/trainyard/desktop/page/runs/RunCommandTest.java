@@ -19,7 +19,9 @@ class RunCommandTest {
     assertThat(RunCommand.REMOVE.appliesTo(List.of(ended, ended))).isTrue();
     assertThat(RunCommand.CONTINUE.appliesTo(List.of(ended))).isTrue();
     assertThat(RunCommand.RETRY.appliesTo(List.of(running, ended))).isFalse();
-    assertThat(RunCommand.RETRY.appliesTo(List.of(ended, ended))).isTrue();
+    assertThat(RunCommand.RETRY.appliesTo(List.of(ended))).as("it succeeded").isFalse();
+    RunView failed = SampleRuns.run("c", RunState.FAILED);
+    assertThat(RunCommand.RETRY.appliesTo(List.of(failed, failed))).isTrue();
   }
 
   @Test

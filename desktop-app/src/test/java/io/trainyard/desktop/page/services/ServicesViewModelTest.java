@@ -102,6 +102,25 @@ class ServicesViewModelTest {
   }
 
   @Test
+  void aWorkerThatStartsAgainIsLostAsOnOverview() {
+    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    WorkerView lost =
+        new WorkerView("LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, null);
+    ClusterView cluster = new ClusterView("UP", "1", health, List.of(lost), List.of(), 0, 0);
+
+    assertThat(
+            new ServicesViewModel(
+                    new Translations(Language.ENGLISH),
+                    new ClusterSnapshot(cluster, null, List.of(), DatasetNames.NONE, Instant.EPOCH),
+                    local(worker("worker-1", State.STARTING)),
+                    OptionalDouble.empty())
+                .workers())
+        .containsExactly(
+            new ServiceSummary(
+                "worker-1", "a", StatusTone.DANGER, "Lost", List.of("process: Starting")));
+  }
+
+  @Test
   void namesTheComputersIfThereAreSeveral() {
     WorkerView here = on(new Computer("lab1", 8, 16_000_000_000L, 0.4), "worker-1");
     WorkerView there = on(new Computer("laptop", 1, 8_000_000_000L, null), "laptop-worker-1");
