@@ -35,14 +35,20 @@ public record ImportNoteTexts(Translations texts) {
   }
 
   private Optional<String> find(String sentence) {
-    return ImportNote.find(sentence)
-        .map(
-            found ->
-                texts
-                    .sentences()
-                    .get(
-                        "note." + found.note(),
-                        found.values().stream().map(this::value).toArray()));
+    return ImportNote.find(sentence).map(this::words);
+  }
+
+  private String words(ImportNote.Found found) {
+    Object[] values = found.values().stream().map(this::value).toArray();
+    if (found.note() == ImportNote.PICTURES_SCALED) {
+      // The shared sentence has the rows first, and offers a choice that an upload no longer has.
+      return texts.get(
+          "datasets.scaled",
+          values[0],
+          values[1],
+          PictureSizes.turned(values[2].toString(), " × "));
+    }
+    return texts.sentences().get("note." + found.note(), values);
   }
 
   private Object value(Object value) {

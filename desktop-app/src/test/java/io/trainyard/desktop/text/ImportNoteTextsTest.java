@@ -58,4 +58,11 @@ class ImportNoteTextsTest {
   void keepsAnUnknownSentence() {
     assertThat(german.of("It is late.")).isEqualTo("It is late.");
   }
+
+  @Test
+  void givesTheWidthOfPicturesFirstAndOffersNoOtherSize() {
+    assertThat(german.of(ImportNote.PICTURES_SCALED.sentence(60, 1_200, "224x168")))
+        .isEqualTo(
+            "60 von 1.200 Bildern wurden auf 168 × 224 Pixel skaliert und behalten ihre Proportionen.");
+  }
 }

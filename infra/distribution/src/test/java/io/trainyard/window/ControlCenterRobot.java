@@ -200,7 +200,7 @@ final class ControlCenterRobot implements AutoCloseable {
           new Page(KeyCode.DIGIT2, List.of("What will happen", "Multi-layer perceptron")),
           new Page(KeyCode.DIGIT3, List.of("window-run", "Succeeded")),
           new Page(KeyCode.DIGIT4, List.of("Add a run…")),
-          new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Your data", "Recommended: ")),
+          new Page(KeyCode.DIGIT5, List.of("synthetic-digits", "Your data", "Your model: ")),
           new Page(KeyCode.DIGIT6, List.of("window-run", "Your image")),
           new Page(KeyCode.DIGIT7, List.of("cassandra-1", "trainyard.journal")),
           new Page(KeyCode.DIGIT8, List.of("New search", "Validation accuracy")),

@@ -107,7 +107,7 @@ class WayThroughIT {
   }
 
   private void trainAndTry(String... understood) {
-    window.awaitTexts(List.of("What do you want to predict?", "Recommended: ", "minute"));
+    window.awaitTexts(List.of("What do you want to predict?", "Your model: ", "minute"));
     assertThat(window.page()).contains(understood);
     window.click("#train");
     window.awaitTexts(List.of("Expect ", "Always "));

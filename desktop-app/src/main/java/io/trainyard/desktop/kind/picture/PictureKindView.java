@@ -5,11 +5,22 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
+import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Pictures, which are shown as they are stored. */
 public final class PictureKindView implements KindView {
+
+  /** Width × height; a shape begins with the rows. */
+  @Override
+  public String describeItem(
+      Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
+    return shape.size() < 2
+        ? KindView.super.describeItem(texts, shape, columns, textColumns)
+        : shape.get(1) + " × " + shape.get(0);
+  }
 
   @Override
   public Optional<ItemDrawing> drawing(ItemSample item) {

@@ -133,18 +133,14 @@ record DatasetTexts(Translations texts) {
     List<String> lines = new ArrayList<>();
     String expires = texts.get("datasets.expires", formats().time(upload.expiresAt()));
     if (preview.horizon() != null) {
-      return List.of(texts.get("datasets.backtested"), expires);
+      return List.of(expires);
     }
     if (preview.faults() == 0) {
       lines.add(texts.get("datasets.noFaults", formats().integer(preview.items())));
     }
-    lines.add(
-        preview.testItems() > 0
-            ? texts.get("datasets.ownTest", formats().integer(preview.testItems()))
-            : texts.get(
-                Boolean.TRUE.equals(preview.foldsLearnAll())
-                    ? "datasets.inTurn"
-                    : "datasets.heldOut"));
+    if (preview.testItems() > 0) {
+      lines.add(texts.get("datasets.ownTest", formats().integer(preview.testItems())));
+    }
     lines.add(expires);
     return lines;
   }

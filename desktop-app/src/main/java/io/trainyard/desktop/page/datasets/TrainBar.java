@@ -1,11 +1,11 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.control.Buttons;
@@ -15,16 +15,17 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -32,26 +33,29 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** The recommended model with its time, and the button that trains it. Stays below the page. */
+/** What training will do and why, and the button that starts it. Stays below the page. */
 final class TrainBar extends VBox {
   private final PageContext context;
   private final Translations texts;
   private final UploadPreviewViewModel preview;
   private final Label model = LabelFactory.wrapped("", "card-title");
+  private final Label plan = LabelFactory.wrapped("", "muted");
+  private final Hyperlink why = new Hyperlink();
   private final Label reason = LabelFactory.wrapped("", "caption");
   private final Label error = LabelFactory.wrapped("", "danger-text");
   private final BooleanProperty submitting = new SimpleBooleanProperty();
   private @Nullable DatasetEntry entry;
   private @Nullable Object askedFor;
-  private @Nullable ModelType recommended;
+  private @Nullable Answer answer;
+
+  private record Answer(TrainingPlan plan, Duration time) {}
 
   TrainBar(PageContext context, UploadPreviewViewModel preview) {
     this.context = context;
     this.texts = context.texts();
     this.preview = preview;
     Button train =
-        Buttons.primary(
-            Material2MZ.PLAY_ARROW, texts.get("training.start"), () -> whenSaved(this::train));
+        Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("training.start"), this::train);
     train.setId("train");
     Button other =
         Buttons.of(
@@ -62,14 +66,28 @@ final class TrainBar extends VBox {
     model.setId("recommended-model");
     model.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(model, Priority.ALWAYS);
-    for (Label line : List.of(error, reason)) {
-      line.managedProperty().bind(line.textProperty().isNotEmpty());
-    }
-    getChildren().addAll(error, LabelFactory.line(8, model, other, train), reason);
+    error.managedProperty().bind(error.textProperty().isNotEmpty());
+    getChildren().addAll(error, LabelFactory.line(8, model, other, train), explanation(), reason);
+    preview.name().addListener((o, before, now) -> showPlan());
     getStyleClass().addAll("card", "train-bar");
     setMinHeight(USE_PREF_SIZE);
     managedProperty().bind(visibleProperty());
     preview.error().addListener((o, before, now) -> showError());
+  }
+
+  private Node explanation() {
+    plan.setId("training-plan");
+    plan.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(plan, Priority.ALWAYS);
+    why.setText(texts.get("datasets.why"));
+    why.setId("why");
+    why.setMinWidth(USE_PREF_SIZE);
+    why.setOnAction(event -> reason.setVisible(!reason.isVisible()));
+    reason.setVisible(false);
+    HBox line = LabelFactory.line(12, plan, why);
+    line.visibleProperty().bind(plan.textProperty().isNotEmpty());
+    Stream.of(line, reason).forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    return line;
   }
 
   /** Offers to train on a dataset or an upload; hides itself for other entries. */
@@ -82,6 +100,7 @@ final class TrainBar extends VBox {
     } else if (next instanceof DatasetEntry.Staged staged) {
       ask(staged.upload().id(), staged.upload().preview());
     }
+    showPlan();
   }
 
   /** The control that has the error may be scrolled out of sight. */
@@ -103,11 +122,29 @@ final class TrainBar extends VBox {
     askedFor = content;
     showUnknown("datasets.choosing");
     context.start(
-        BackgroundTask.unlisted(
-                id, progress -> context.connection().client().datasets().defaults(id))
-            .onSuccess(defaults -> ifAsked(content, () -> showRecommended(defaults)))
+        BackgroundTask.unlisted(id, progress -> fetch(id))
+            .onSuccess(found -> ifAsked(content, () -> showAnswer(found)))
             // Training needs no recommendation, and reports what is wrong.
             .onFailure(failure -> ifAsked(content, this::failed)));
+  }
+
+  /** Empty from a master that recommends nothing. */
+  private Optional<Answer> fetch(String id) {
+    TrainyardClient client = context.connection().client();
+    DatasetDefaultsView defaults = client.datasets().defaults(id);
+    Recommendation best = defaults.recommended();
+    ExpectedTimes times = defaults.expected();
+    if (best == null || times == null) {
+      return Optional.empty();
+    }
+    EncoderView weights =
+        Encoder.of(best.hyperparameters())
+            .map(one -> client.encoders().find(one.key()))
+            .orElse(null);
+    return Optional.of(
+        new Answer(
+            new TrainingPlan(texts, best, weights),
+            Duration.ofSeconds(times.recommendedSeconds())));
   }
 
   private void failed() {
@@ -127,27 +164,38 @@ final class TrainBar extends VBox {
   }
 
   private void showUnknown(String key) {
-    recommended = null;
+    answer = null;
     model.setText(texts.get(key));
-    reason.setText("");
+    plan.setText("");
+    reason.setVisible(false);
   }
 
-  private void showRecommended(DatasetDefaultsView defaults) {
-    Recommendation best = defaults.recommended();
-    ExpectedTimes times = defaults.expected();
-    if (best == null || times == null) {
-      showUnknown("datasets.chosenLater");
-      return;
+  private void showAnswer(Optional<Answer> found) {
+    showUnknown("datasets.chosenLater");
+    answer = found.orElse(null);
+    showPlan();
+  }
+
+  private void showPlan() {
+    if (answer != null && entry != null && isVisible()) {
+      model.setText(
+          texts.get("datasets.recommended", name(), ExpectedTimeTexts.of(texts, answer.time())));
+      plan.setText(answer.plan().sentences(entry));
+      reason.setText(ReasonTexts.of(texts, answer.plan().best().choice()));
     }
-    recommended = best.model();
-    String name = Encoder.of(best.hyperparameters()).map(Encoder::key).orElse(best.model().name());
-    String time = ExpectedTimeTexts.of(texts, Duration.ofSeconds(times.recommendedSeconds()));
-    model.setText(
-        texts.get(
-            "datasets.recommended",
-            new RunTexts(texts).withTrees(name, best.hyperparameters().trees()),
-            time));
-    reason.setText(ReasonTexts.of(texts, best.choice()));
+  }
+
+  private String name() {
+    String dataset =
+        entry instanceof DatasetEntry.Stored stored
+            ? stored.view().name()
+            : preview.name().get().strip();
+    return TrainingPlan.name(
+        dataset,
+        context.connection().snapshot().get().runs().stream()
+            .map(RunView::name)
+            .filter(Objects::nonNull)
+            .toList());
   }
 
   /** Saves an upload first, and passes on the name of the dataset. */
@@ -159,12 +207,13 @@ final class TrainBar extends VBox {
     }
   }
 
-  private void train(String dataset) {
-    Stream<String> taken =
-        context.connection().snapshot().get().runs().stream()
-            .map(RunView::name)
-            .filter(Objects::nonNull);
-    String name = recommended == null ? null : RunNames.next(dataset, recommended, taken);
+  /** The model keeps the name that was shown, also if the dataset is saved under another one. */
+  private void train() {
+    String name = name();
+    whenSaved(dataset -> submit(dataset, name));
+  }
+
+  private void submit(String dataset, String name) {
     TaskRequest request = new TaskRequest(dataset, null, null, null, null, null, name, null, null);
     submitting.set(true);
     context
@@ -172,6 +221,8 @@ final class TrainBar extends VBox {
             texts.get("training.starting"),
             progress -> context.connection().client().runs().submit(request).runId(),
             runId -> {
+              // The run may download what the plan has announced.
+              askedFor = null;
               context.connection().refresh();
               context.navigation().openRun(runId);
             })

@@ -4,6 +4,7 @@ import io.trainyard.client.NewDataset;
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.PictureSizes;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -74,6 +75,7 @@ final class UploadOptionsPane {
                         .forEach(other -> other.setSelected(false))));
     merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
+    size.setId("picture-size");
     grey.setText(texts.get("datasets.reading.grey"));
     fields
         .getChildren()
@@ -169,7 +171,7 @@ final class UploadOptionsPane {
 
       putIfPresent(values, "header", noHeader.isSelected() ? "false" : "");
     } else if (dataset.content() instanceof Content.Pictures) {
-      putIfPresent(values, "resize", size.getText());
+      putIfPresent(values, "resize", PictureSizes.turned(size.getText(), "x"));
       putIfPresent(values, "grey", grey.isSelected() ? "true" : "");
     }
     UploadOptions options = UploadOptions.of(values);

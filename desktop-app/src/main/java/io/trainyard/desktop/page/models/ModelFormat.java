@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-
 /** The formats in which users can download a model. */
 enum ModelFormat {
   /** For programs in most languages, without Trainyard and DL4J. */

@@ -6,13 +6,14 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.desktop.kind.ExampleRequest;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class TableItemsTest {
   @Test
-  void theExampleRequestHasEachColumn() {
+  void theExampleRequestHasEachColumn() throws IOException {
     TablePreparation table = ShipTable.preparation();
 
     ExampleRequest example = new TableItems(table).exampleRequest();

@@ -9,14 +9,19 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
@@ -27,8 +32,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
@@ -71,6 +79,60 @@ class DatasetsPageTest {
     assertThat(api.requests).last().asString().startsWith("publish ");
     assertThat(master.requests()).contains("POST /send_task/auto");
     assertThat(window.opened()).containsExactly("c");
+  }
+
+  @Test
+  void saysWhatIsDownloadedAndKeepsTheTechniqueBehindWhy() throws Exception {
+    recommend(EncoderView.State.MISSING);
+
+    List<String> shown =
+        inPage(
+            Language.ENGLISH,
+            () -> {
+              String before = barText();
+              ((ButtonBase) root.lookup("#why")).fire();
+              return List.of(before, barText());
+            });
+
+    assertThat(shown.get(0))
+        .contains("Your model: titanic-model-1", "is tested on", "downloaded once (88")
+        .doesNotContain("dinov2", "MLP", "encoder", "fold");
+    assertThat(shown.get(1)).contains("encoder dinov2-small");
+  }
+
+  @Test
+  void announcesNoDownloadOfStoredWeights() throws Exception {
+    recommend(EncoderView.State.STORED);
+
+    assertThat(inPage(Language.ENGLISH, this::barText)).contains("Nothing is downloaded.");
+  }
+
+  @Test
+  void theModelKeepsTheNameThatWasShownIfTheDatasetGetsAnother() throws Exception {
+    api.takenName = "titanic";
+    master.on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+
+    inPage(Language.ENGLISH, () -> fire("#train"));
+
+    assertThat(master.body("/send_task/")).contains("\"titanic-2\"", "\"titanic-model-1\"");
+  }
+
+  private void recommend(EncoderView.State weights) {
+    master.on(
+        "/api/v1/datasets/",
+        new DatasetDefaultsView(
+            "d",
+            List.of(),
+            SampleOptions.photos().recommendation(),
+            new ExpectedTimes(20, Map.of())));
+    master.on("/api/v1/encoders/", EncoderView.of(Encoder.DINOV2_SMALL, weights, 0, null));
+  }
+
+  private String barText() {
+    return root.lookupAll(".train-bar .label").stream()
+        .filter(Node::isVisible)
+        .map(label -> ((Label) label).getText())
+        .collect(Collectors.joining(" "));
   }
 
   @Test

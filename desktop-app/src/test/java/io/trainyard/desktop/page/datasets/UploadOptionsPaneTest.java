@@ -95,6 +95,22 @@ class UploadOptionsPaneTest {
     assertThat(both).containsExactly(new NewDataset.Content.Table(table, Optional.of(test)), alone);
   }
 
+  @Test
+  void aSizeIsTypedAsWidthAndHeight() throws Exception {
+    file(Files.createDirectories(folder.resolve("pets/cat")), "a.png");
+    file(Files.createDirectories(folder.resolve("pets/dog")), "b.png");
+
+    onWindow(
+        () -> {
+          ((TextField) node("#picture-size")).setText("64 x 48");
+          pane.offer(List.of(folder.resolve("pets")));
+          return pane;
+        });
+
+    assertThat(uploaded.get(0).options().rows()).isEqualTo(48);
+    assertThat(uploaded.get(0).options().columns()).isEqualTo(64);
+  }
+
   private void upload(List<Path> given) {
     DatasetFiles.of(given).stream().map(pane::applyTo).forEach(uploaded::add);
   }

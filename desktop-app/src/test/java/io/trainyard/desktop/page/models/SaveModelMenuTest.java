@@ -2,10 +2,10 @@ package io.trainyard.desktop.page.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;

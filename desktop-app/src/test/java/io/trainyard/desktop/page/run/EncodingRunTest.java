@@ -53,7 +53,7 @@ class EncodingRunTest {
       cluster.setRuns(encoding);
       WindowThread.get(
           () -> {
-            RunPage page = new RunPage(window.context(language, cluster, folder));
+            RunPage page = new RunPage(window.context(language, cluster, folder), address -> {});
             StackPane root = new StackPane(page.node());
             StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
             page.showRuns(List.of("a"));

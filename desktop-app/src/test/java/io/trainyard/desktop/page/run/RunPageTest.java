@@ -36,8 +36,8 @@ import java.util.concurrent.Callable;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -140,8 +140,9 @@ class RunPageTest {
     assertThat(
             onWindow(
                 () ->
-                    page.node().lookupAll(".button, .toggle-button").stream()
-                        .map(node -> ((Labeled) node).getText())
+                    page.node().lookupAll("*").stream()
+                        .filter(ButtonBase.class::isInstance)
+                        .map(node -> ((ButtonBase) node).getText())
                         .toList()))
         .containsOnlyOnce("Try it")
         .doesNotContain("Try");

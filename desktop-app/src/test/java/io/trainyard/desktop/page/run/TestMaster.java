@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestMaster implements AutoCloseable {
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final Map<String, String> bodies = new ConcurrentHashMap<>();
   private final Map<String, String> queries = new ConcurrentHashMap<>();
 
   public TestMaster() {
@@ -53,7 +55,8 @@ public final class TestMaster implements AutoCloseable {
           String type = body instanceof Problem ? Problem.MEDIA_TYPE : "application/json";
           requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
           queries.put(path, String.valueOf(exchange.getRequestURI().getQuery()));
-          exchange.getRequestBody().readAllBytes();
+          bodies.put(
+              path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
           byte[] bytes = body instanceof byte[] file ? file : Json.bytes(body);
           exchange.getResponseHeaders().set("Content-Type", type);
           exchange.sendResponseHeaders(status, bytes.length);
@@ -85,6 +88,11 @@ public final class TestMaster implements AutoCloseable {
   /** The query parameters of the last request for a path. */
   public @Nullable String query(String path) {
     return queries.get(path);
+  }
+
+  /** The body of the last request for a path. */
+  public @Nullable String body(String path) {
+    return bodies.get(path);
   }
 
   public URI address() {

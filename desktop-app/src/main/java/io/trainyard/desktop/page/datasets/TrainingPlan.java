@@ -1,0 +1,65 @@
+package io.trainyard.desktop.page.datasets;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says in plain words what Train will do.
+ *
+ * @param weights those of the recommended encoder; null if there is none
+ */
+record TrainingPlan(Translations texts, Recommendation best, @Nullable EncoderView weights) {
+  /**
+   * The name for the next model of a dataset. It has no model type, because the master may still
+   * choose another one.
+   */
+  static String name(String dataset, List<String> taken) {
+    String first = dataset + "-model-1";
+    return taken.contains(first) ? RunNames.ofClone(first, taken.stream()) : first;
+  }
+
+  /** How the model is tested, what is downloaded, and what will make it worse. */
+  String sentences(DatasetEntry entry) {
+    List<String> all = new ArrayList<>();
+    if (entry instanceof DatasetEntry.Stored stored) {
+      DatasetView view = stored.view();
+      all.add(test(view.kind(), view.items(), view.foldsLearnAll()));
+    } else if (entry instanceof DatasetEntry.Staged staged) {
+      UploadPreview preview = staged.upload().preview();
+      all.add(test(preview.kind(), preview.items(), preview.foldsLearnAll()));
+    }
+    all.add(download());
+    best.choice().codedReasons().stream()
+        .filter(reason -> reason.code().equals(ReasonCode.PICTURES_SMALL_FOR_ENCODER.name()))
+        .forEach(reason -> ReasonTexts.text(texts, reason).ifPresent(all::add));
+    return String.join(" ", all);
+  }
+
+  private String test(String kind, long items, @Nullable Boolean foldsLearnAll) {
+    if (KindViews.of(kind).forecasts()) {
+      return texts.get("datasets.backtested");
+    }
+    return best.hyperparameters().folds() > 1 && Boolean.TRUE.equals(foldsLearnAll)
+        ? texts.get("datasets.plan.inTurn", items, best.hyperparameters().folds())
+        : texts.get("datasets.heldOut");
+  }
+
+  private String download() {
+    if (best.choice().missedEncoder().isPresent()) {
+      return texts.get("datasets.plan.weaker");
+    }
+    return weights == null || weights.state() == EncoderView.State.STORED
+        ? texts.get("datasets.plan.noDownload")
+        : texts.get("datasets.plan.download", texts.formats().bytes(weights.bytes()));
+  }
+}

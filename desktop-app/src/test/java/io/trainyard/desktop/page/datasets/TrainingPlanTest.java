@@ -1,0 +1,62 @@
+package io.trainyard.desktop.page.datasets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.StagedUpload;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TrainingPlanTest {
+  @Test
+  void saysThatAllItemsTestOnlyIfThereAreFoldsThatLearnAll() throws IOException {
+    assertThat(plan(5, true)).contains("split into 5 parts").endsWith("Nothing is downloaded.");
+    assertThat(plan(1, true)).startsWith("The model is tested on items that it does not learn.");
+    assertThat(plan(5, false)).startsWith("The model is tested on items that it does not learn.");
+  }
+
+  @Test
+  void doesNotHideWhatMakesTheModelWorse() throws IOException {
+    assertThat(
+            plan(
+                1,
+                true,
+                CodedReason.of(ReasonCode.CHOSE_WITHOUT_WEIGHTS, "CNN", "No hub.", "dinov2-small")))
+        .endsWith("less accurate.");
+    assertThat(plan(1, true, CodedReason.of(ReasonCode.PICTURES_SMALL_FOR_ENCODER, 32, 24)))
+        .contains("only 32 × 24 pixels");
+  }
+
+  @Test
+  void numbersTheModelsOfADataset() {
+    assertThat(TrainingPlan.name("trash", List.of("trash-mlp-1"))).isEqualTo("trash-model-1");
+    assertThat(TrainingPlan.name("trash", List.of("trash-model-1", "trash-model-2")))
+        .isEqualTo("trash-model-3");
+  }
+
+  private static String plan(int folds, boolean learnAll, CodedReason... reasons)
+      throws IOException {
+    ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.UPLOAD_STAGE).orElseThrow());
+    json.withObjectProperty("preview").put("foldsLearnAll", learnAll);
+    Recommendation best =
+        new Recommendation(
+            ModelType.MLP,
+            new Hyperparameters(30, 16, 0.001, 42, Map.of("folds", folds)),
+            new ModelChoice("", List.of(reasons)));
+    return new TrainingPlan(new Translations(Language.ENGLISH), best, null)
+        .sentences(new DatasetEntry.Staged(Json.read(Json.bytes(json), StagedUpload.class)));
+  }
+}
