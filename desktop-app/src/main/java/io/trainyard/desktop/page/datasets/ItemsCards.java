@@ -16,7 +16,6 @@ final class ItemsCards extends VBox {
   private final DatasetSamplesView samples;
   private final ClassBalanceBars balance;
   private final TitledCard samplesCard;
-  private final Translations texts;
 
   ItemsCards(Translations texts) {
     super(16);
