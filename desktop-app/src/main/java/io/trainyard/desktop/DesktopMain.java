@@ -8,7 +8,6 @@ import io.trainyard.localcluster.doctor.WindowLibraries;
 import java.nio.file.Path;
 import java.util.logging.Logger;
 import javafx.application.Application;
-import javafx.application.Platform;
 
 /**
  * Starts the control center. The class does not extend Application, because the JVM refuses to
@@ -29,7 +28,6 @@ public final class DesktopMain {
       StartupRehearsal.request();
     }
     DesktopApp.prepare();
-    LauncherWatch.whenEnded(Platform::exit);
     // JavaFX warns at each start that it is on the class path, which is intended.
     JAVAFX_LOG.setFilter(
         entry ->

@@ -22,6 +22,8 @@ record WindowProcess(Process process) {
    * @return the exit code
    */
   int await(OutputStream output, Duration archiveLimit) throws IOException, InterruptedException {
+    // A signal reaches only this JVM, and would leave the window open.
+    Runtime.getRuntime().addShutdownHook(new Thread(process.toHandle()::destroy, "close-window"));
     try (InputStream lines = process.getInputStream()) {
       lines.transferTo(output);
     }

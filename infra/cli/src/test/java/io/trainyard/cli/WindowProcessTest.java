@@ -2,9 +2,12 @@ package io.trainyard.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +41,33 @@ class WindowProcessTest {
     assertThat(window.awaitEnd(output, Duration.ofSeconds(1))).isNotZero();
 
     assertThat(window.process().isAlive()).isFalse();
+  }
+
+  @Test
+  @Timeout(60)
+  void aSignalForTheCommandEndsTheWindow() throws Exception {
+    String java = ProcessHandle.current().info().command().orElseThrow();
+    String classPath = System.getProperty("java.class.path");
+    Process command = new ProcessBuilder(java, "-cp", classPath, Command.class.getName()).start();
+    try (BufferedReader lines = command.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(lines.readLine()).isEqualTo("open");
+      ProcessHandle window = command.children().findFirst().orElseThrow();
+
+      command.destroy();
+
+      // A process that nobody has reaped counts as alive, but has no command.
+      Awaitility.await().until(() -> window.info().command().isEmpty());
+    } finally {
+      command.destroyForcibly();
+    }
+  }
+
+  static final class Command {
+    private Command() {}
+
+    public static void main(String[] args) throws Exception {
+      shell("echo open; exec sleep 100").await(System.out, LONG);
+    }
   }
 
   private static WindowProcess shell(String script) throws IOException {
