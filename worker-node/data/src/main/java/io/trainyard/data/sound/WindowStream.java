@@ -20,7 +20,7 @@ final class WindowStream implements SoundFile.Pieces {
    * @param from the number of samples before it
    * @param whole whether it is the only window of its sound
    */
-  @SuppressWarnings("ArrayRecordComponent")
+  @SuppressWarnings("ArrayRecordComponent") // Windows are never compared.
   record Window(long from, float[] samples, boolean whole) {
     long to() {
       return from + samples.length;

@@ -77,7 +77,8 @@ routes:
   MODEL_PREDICT:
     summary: Predict for an item
     description: >-
-      Predicts the class or number of one item, given as JSON or as a picture. For a model of a
+      Predicts the class, number or tags of one item, given as JSON or as a picture. For a model of
+      sounds, `item` has the samples from -1 to 1 at 16 kHz. For a model of a
       table, `row` has the cells by column name, or `item` one value for each column that the model
       learned from; a missing value is a gap, as in the training. For a model of pictures, `item`
       contains the numbers from 0 to 255 row by row, as one list or as nested lists; a picture is

@@ -20,7 +20,7 @@ multipart/form-data:
         contentMediaType: application/octet-stream
         description: >-
           A zip file of pictures: in one folder for each class, or with a table or file names that
-          give the classes or numbers. Or a zip file of .txt files, in one folder for each class.
+          give the classes, numbers or tags. Or a zip file of .txt files, in a folder for each class.
           Or a zip file of sound files, arranged like pictures.
       testPictures:
         type: string
