@@ -34,12 +34,7 @@ public record FileToClassify(Path path, Kind kind) {
   public static List<FileToClassify> of(List<Path> given) {
     List<FileToClassify> files = new ArrayList<>();
     for (Path path : given) {
-      if (!Files.isReadable(path)) {
-        throw TrainyardException.of(
-            ErrorCode.INVALID_REQUEST,
-            CodedReason.of(ReasonCode.FILE_UNREADABLE, path.toString()), /* orFolder */
-            0);
-      }
+      checkReadable(path);
       if (isFolderOfParts(path)) {
         files.add(new FileToClassify(path, Kind.TABLE));
       } else if (Files.isDirectory(path)) {
@@ -114,7 +109,16 @@ public record FileToClassify(Path path, Kind kind) {
     return pictures;
   }
 
-  private static List<Path> filesIn(Path folder) {
+  static void checkReadable(Path path) {
+    if (!Files.isReadable(path)) {
+      throw TrainyardException.of(
+          ErrorCode.INVALID_REQUEST,
+          CodedReason.of(ReasonCode.FILE_UNREADABLE, path.toString()), /* orFolder */
+          0);
+    }
+  }
+
+  static List<Path> filesIn(Path folder) {
     try {
       return Multipart.filesIn(folder);
     } catch (UncheckedIOException e) {

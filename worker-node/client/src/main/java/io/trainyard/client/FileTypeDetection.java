@@ -106,7 +106,7 @@ final class FileTypeDetection {
             || tables.stream().anyMatch(name -> name.matches(".*(\\.ts|_TRAIN\\.\\w+)")));
   }
 
-  private static boolean hasTextName(String name) {
+  static boolean hasTextName(String name) {
     return name.toLowerCase(Locale.ROOT).endsWith(".txt");
   }
 

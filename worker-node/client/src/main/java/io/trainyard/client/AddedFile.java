@@ -1,0 +1,11 @@
+package io.trainyard.client;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file with items for a new version of a dataset.
+ *
+ * @param label of all its items; null if its folders tell none
+ */
+public record AddedFile(Path path, @Nullable String label) {}
