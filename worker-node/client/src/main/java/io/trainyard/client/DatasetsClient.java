@@ -6,6 +6,7 @@ import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
@@ -15,12 +16,15 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,6 +122,35 @@ public final class DatasetsClient {
 
   public void discard(String id) {
     calls.done(Call.of(Route.UPLOAD_DISCARD, id));
+  }
+
+  /** All versions of a dataset, the newest first. */
+  public DatasetList versions(String ref) {
+    return calls.json(Call.of(Route.DATASET_VERSIONS, ref), DatasetList.class);
+  }
+
+  /**
+   * Makes a new version of a dataset. Repeating the request has no further effect. Fails with
+   * VERSION_CONFLICT if there is a newer version than the base, or than the request's {@code onto}.
+   *
+   * @param base the id, or the name with the number, of the version that the changes were made to
+   * @param files those that the additions name by their position
+   */
+  public VersionAnswer addVersion(
+      String base, VersionRequest changes, List<Path> files, TransferProgress progress) {
+    Multipart form =
+        new Multipart().text("changes", new String(Json.bytes(changes), StandardCharsets.UTF_8));
+    try {
+      for (Path file : files) {
+        addFileOrFolder(form, "file", file);
+      }
+    } catch (FileNotFoundException e) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "There is no file " + e.getMessage() + ".", e);
+    }
+    CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
+    Call call = Call.of(Route.DATASET_VERSION_ADD, base).body(form.mediaType(), body);
+    return calls.json(call.asRepeatable().within(UPLOADING), VersionAnswer.class);
   }
 
   /** Where the dataset's chunks are stored. */

@@ -22,6 +22,7 @@ import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class ModelsClient {
@@ -167,6 +169,16 @@ public final class ModelsClient {
     Call call =
         Call.of(Route.MODEL_ASSESSMENT, model).query("limit", limit).query("offset", offset);
     return calls.json(call.within(PREDICTION), Assessment.class);
+  }
+
+  /**
+   * Whether the model is better than an earlier one, on the items that both were tested on.
+   *
+   * @param since the earlier model; null for that of the run which this one was cloned from
+   */
+  public Improvement improvement(String model, @Nullable String since) {
+    Call call = Call.of(Route.MODEL_IMPROVEMENT, model).within(PREDICTION);
+    return calls.json(since == null ? call : call.query("since", since), Improvement.class);
   }
 
   /** The training pictures that are most like a picture. */

@@ -18,6 +18,8 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
@@ -41,6 +43,7 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
@@ -69,6 +72,7 @@ public final class RouteBodies {
       case RUN_CONTINUE -> Optional.of(ContinueRequest.class);
       case RUN_CLONE -> Optional.of(CloneRequest.class);
       case SEARCH_SUBMIT -> Optional.of(SearchRequest.class);
+      case DATASET_VERSION_ADD -> Optional.of(VersionRequest.class);
       case UPLOAD_PUBLISH -> Optional.of(PublishRequest.class);
       case UPLOAD_CHANGE -> Optional.of(UploadChange.class);
       case MODEL_THRESHOLD -> Optional.of(Threshold.class);
@@ -115,7 +119,8 @@ public final class RouteBodies {
       case SEARCHES -> Optional.of(SearchList.class);
       case SEARCH, SEARCH_SUBMIT, SEARCH_PAUSE, SEARCH_RESUME, SEARCH_CANCEL ->
           Optional.of(SearchView.class);
-      case DATASETS -> Optional.of(DatasetList.class);
+      case DATASET_VERSION_ADD -> Optional.of(VersionAnswer.class);
+      case DATASETS, DATASET_VERSIONS -> Optional.of(DatasetList.class);
       case DATASET -> Optional.of(DatasetView.class);
       case DATASET_CHUNKS -> Optional.of(ChunkMap.class);
       case DATASET_SAMPLES, MODEL_TEST_ITEMS -> Optional.of(SampleList.class);
@@ -126,6 +131,7 @@ public final class RouteBodies {
       case MODEL, MODEL_LABEL, MODEL_UNLABEL, MODEL_THRESHOLD -> Optional.of(ModelView.class);
       case MODEL_PREDICT -> Optional.of(Prediction.class);
       case MODEL_ASSESSMENT -> Optional.of(Assessment.class);
+      case MODEL_IMPROVEMENT -> Optional.of(Improvement.class);
       case MODEL_SIMILAR -> Optional.of(SimilarPictures.class);
       case MODEL_CLIP -> Optional.of(HeardClip.class);
       case MODEL_INPUTS -> Optional.of(ModelInputs.class);

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     classes and the numbers of older datasets do
  * @param testDrawn true if the user neither gave nor sized the test items, and they were drawn at
  *     random, so that folds may learn them; else null
+ * @param version null for the first version of a dataset
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetManifest(
@@ -44,7 +45,8 @@ public record DatasetManifest(
     @Nullable StoredGroups groups,
     @Nullable StoredOrigins origins,
     @Nullable Integer labelFloats,
-    @Nullable Boolean testDrawn) {
+    @Nullable Boolean testDrawn,
+    @Nullable StoredVersion version) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
 
@@ -55,6 +57,42 @@ public record DatasetManifest(
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
     features = features == null ? null : List.copyOf(features);
+  }
+
+  /** Creates the manifest of a first version. */
+  public DatasetManifest(
+      String kind,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      boolean synthetic,
+      @Nullable NumberFormat numbers,
+      @Nullable List<Feature> features,
+      DatasetSplit training,
+      DatasetSplit validation,
+      DatasetSplit test,
+      @Nullable Preparation preparation,
+      @Nullable StoredGroups groups,
+      @Nullable StoredOrigins origins,
+      @Nullable Integer labelFloats,
+      @Nullable Boolean testDrawn) {
+    this(
+        kind,
+        itemShape,
+        classes,
+        labels,
+        synthetic,
+        numbers,
+        features,
+        training,
+        validation,
+        test,
+        preparation,
+        groups,
+        origins,
+        labelFloats,
+        testDrawn,
+        null);
   }
 
   /** Creates a manifest whose labels have two bytes. */
@@ -86,6 +124,7 @@ public record DatasetManifest(
         preparation,
         groups,
         origins,
+        null,
         null,
         null);
   }
@@ -185,7 +224,7 @@ public record DatasetManifest(
     return groups == null ? training.items() + validation.items() : groups.pooled();
   }
 
-  /** The ids of all blobs that it names: the chunks, then those of the groups and origins. */
+  /** The ids of all blobs that it names: the chunks, then those of groups, origins and version. */
   public List<String> blobs() {
     List<String> ids = new ArrayList<>();
     List.of(training, validation, test).forEach(split -> ids.addAll(split.chunks()));
@@ -195,6 +234,9 @@ public record DatasetManifest(
     if (origins != null) {
       origins.pages().forEach(page -> ids.add(page.blob()));
       ids.addAll(origins.order());
+    }
+    if (version != null) {
+      ids.addAll(version.blobs());
     }
     return ids;
   }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param foldsLearnAll true if a run with folds learns and tests all items in turn; null if the
  *     test items stay apart
  * @param tagLabel set if the label is tags, each of which counts as a class
+ * @param version null for the first version
  */
 public record DatasetView(
     String id,
@@ -55,7 +56,8 @@ public record DatasetView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NumberLabel numberLabel,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer learnedColumns,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VersionInfo version) {
   public DatasetView(
       String id,
       String name,
@@ -80,7 +82,8 @@ public record DatasetView(
       @Nullable NumberLabel numberLabel,
       @Nullable Integer learnedColumns,
       @Nullable Boolean foldsLearnAll,
-      @Nullable TagLabel tagLabel) {
+      @Nullable TagLabel tagLabel,
+      @Nullable VersionInfo version) {
     this.id = id;
     this.name = name;
     this.source = source;
@@ -105,6 +108,7 @@ public record DatasetView(
     this.learnedColumns = learnedColumns;
     this.foldsLearnAll = foldsLearnAll;
     this.tagLabel = tagLabel;
+    this.version = version;
   }
 
   /** Creates the view of a dataset whose test items stay apart. */
@@ -152,6 +156,7 @@ public record DatasetView(
         otherNames,
         textColumns,
         numberLabel,
+        null,
         null,
         null,
         null);
@@ -293,6 +298,16 @@ public record DatasetView(
     return trainingItems + validationItems + testItems;
   }
 
+  /** From 1. */
+  public int versionNumber() {
+    return version == null ? 1 : version.number();
+  }
+
+  /** The name that means this version also when there are later ones, such as {@code trash@2}. */
+  public String versionName() {
+    return name + "@" + versionNumber();
+  }
+
   /** All names of the dataset, the first one first. */
   public List<String> allNames() {
     return Stream.concat(Stream.of(name), otherNames.stream()).toList();
@@ -348,6 +363,7 @@ public record DatasetView(
         numberLabel,
         learnedColumns,
         foldsLearnAll,
-        tagLabel);
+        tagLabel,
+        version);
   }
 }

@@ -171,7 +171,8 @@ final class DatasetPublisher {
             Boolean.TRUE.equals(manifest.testDrawn()),
             manifest.training().items() + manifest.validation().items() + manifest.test().items(),
             manifest.classes()),
-        TagLabel.of(manifest.preparation()));
+        TagLabel.of(manifest.preparation()),
+        manifest.version() == null ? null : manifest.version().info());
   }
 
   /** Null for no, as in REST. */

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * One number for each item of a dataset, from 0 and below the number of items, in blobs. Only the
- * last blob is not full. Reading throws CorruptChunkException if a blob is not like that.
+ * One number for each item of a dataset, from 0 and below a limit, in blobs. Only the last blob is
+ * not full. Reading throws CorruptChunkException if a blob is not like that.
  */
-record IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
+record IntPages(List<String> blobs, long items, long limit, Function<String, byte[]> reader) {
   static final int PER_PAGE = 1 << 18;
 
   static void write(IntStream numbers, Consumer<byte[]> pages) {
@@ -34,6 +34,11 @@ record IntPages(List<String> blobs, long items, Function<String, byte[]> reader)
     }
   }
 
+  /** For numbers below the number of items. */
+  IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
+    this(blobs, items, items, reader);
+  }
+
   int[] page(int number) {
     byte[] raw = reader.apply(blobs.get(number));
     int[] numbers = new int[(int) Math.min(PER_PAGE, items - (long) number * PER_PAGE)];
@@ -41,7 +46,7 @@ record IntPages(List<String> blobs, long items, Function<String, byte[]> reader)
       throw new CorruptChunkException("a blob does not have a number for each item");
     }
     ByteBuffer.wrap(raw).asIntBuffer().get(numbers);
-    if (Arrays.stream(numbers).anyMatch(value -> value < 0 || value >= items)) {
+    if (Arrays.stream(numbers).anyMatch(value -> value < 0 || value >= limit)) {
       throw new CorruptChunkException("a blob has a number that is no item");
     }
     return numbers;

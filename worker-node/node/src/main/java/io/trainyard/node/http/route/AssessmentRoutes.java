@@ -24,6 +24,7 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
         Route.MODEL_ASSESSMENT, executors.predictions(), Set.of(), 0, TIMEOUT, this::assessment);
+    handlers.onExecutor(Route.MODEL_IMPROVEMENT, executors.predictions(), this::assessment);
     handlers.onExecutorWithFile(
         Route.MODEL_SIMILAR,
         executors::forLargeItem,

@@ -39,6 +39,8 @@ public final class DatasetRoutes {
             executors.healthChecks(),
             request -> datasets.chunks(ref(request)))
         .onExecutor(Route.DATASET_SAMPLES, executors.shortCalls(), this::samples)
+        .onExecutor(Route.DATASET_VERSIONS, executors.shortCalls(), request -> datasets.list())
+        .onExecutor(Route.DATASET_VERSION_ADD, executors.shortCalls(), request -> datasets.list())
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 

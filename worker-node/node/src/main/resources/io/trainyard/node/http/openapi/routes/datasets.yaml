@@ -102,6 +102,27 @@ routes:
       take. With the id of an upload, the answer is for the dataset that it would become.
     errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
+  DATASET_VERSIONS:
+    summary: List the versions of a dataset
+    description: Lists all versions of the dataset, newest first, each with what changed.
+    errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  DATASET_VERSION_ADD:
+    summary: Make a new version of a dataset
+    description: >-
+      Corrects, confirms or leaves out items, renames or merges classes, and adds items. Give the
+      version that you changed by its id or as `name@2`. If it is no longer the newest, the request
+      fails unless `onto` names the newest. Repeating a request makes no second version. To add
+      files, send multipart/form-data with the JSON as `changes` and up to 1,000 parts `file`.
+    response:
+      status: 201
+    errors:
+      - DATASET_NOT_FOUND
+      - VERSION_CONFLICT
+      - INVALID_DATASET
+      - CASSANDRA_UNAVAILABLE
+      - INSUFFICIENT_STORAGE
+
   UPLOADS:
     summary: List uploads
     description: Lists the uploads of this master that are neither published nor discarded.

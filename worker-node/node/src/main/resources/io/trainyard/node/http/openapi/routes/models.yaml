@@ -141,6 +141,18 @@ routes:
         schema: {type: integer, default: 0, minimum: 0, maximum: 2147483647}
     errors: [MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
+  MODEL_IMPROVEMENT:
+    summary: Show whether a model is better than an earlier one
+    description: >-
+      Compares two models on the items that both were tested on, with the labels of the newer
+      version of the dataset.
+      {{> model-reference}}
+    query:
+      - name: since
+        description: The earlier model; by default that of the run which this one was cloned from.
+        schema: {type: string}
+    errors: [MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
   MODEL_SIMILAR:
     summary: Find similar training pictures
     description: >-
