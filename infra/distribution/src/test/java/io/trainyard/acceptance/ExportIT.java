@@ -3,6 +3,7 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,6 +82,8 @@ class ExportIT {
 
     assertThat(imported.path("status").asText()).isEqualTo("imported");
     JsonNode copy = json("/api/v1/runs/" + run);
+    // An export has no held-out answers.
+    assertThat(((ObjectNode) exported.required("result")).remove("answersId")).isNotNull();
     for (String field :
         new String[] {
           "name",

@@ -174,7 +174,7 @@ public final class ModelsClient {
   /**
    * Whether the model is better than an earlier one, on the items that both were tested on.
    *
-   * @param since the earlier model; null for that of the run which this one was cloned from
+   * @param since the earlier model; null for the nearest one of an earlier version of its dataset
    */
   public Improvement improvement(String model, @Nullable String since) {
     Call call = Call.of(Route.MODEL_IMPROVEMENT, model).within(PREDICTION);

@@ -18,6 +18,7 @@ import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.StagingConfig;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.TestChunks;
+import io.trainyard.node.dataset.VersionChain;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
@@ -39,6 +40,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.store.BlobGarbageCollector;
 import io.trainyard.node.store.BlobRetention;
+import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.DatasetTable;
 import io.trainyard.node.store.DroppedCheckpoints;
 import io.trainyard.node.store.MissingReplicaRepair;
@@ -54,6 +56,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -260,6 +263,12 @@ final class MasterStores {
         new StagingConfig(
             config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
         shared.clock());
+  }
+
+  /** Empty if the dataset with this id is no longer stored. */
+  Optional<VersionChain> versions(String id) {
+    return VersionChain.find(
+        id, catalog::manifest, blob -> Checksums.toArray(shared.cache().read(blob).raw()));
   }
 
   /** Includes paused runs. A queued run may still know its dataset by name only. */

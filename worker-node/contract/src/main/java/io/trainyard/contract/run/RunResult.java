@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param estimate the score to expect on new items; null if no item was held out
  * @param findings what holds the model back, the most urgent first; lists of runs have only the one
  *     that trees are missing
+ * @param answersId the blob with the held-out answers, by which a later model is compared with this
+ *     one; null for forecasts, and for runs that were imported or that an earlier version trained
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunResult(
@@ -57,12 +59,55 @@ public record RunResult(
     @Nullable Double validationError,
     @Nullable NumberErrors testErrors,
     @Nullable Estimate estimate,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
+    @Nullable String answersId) {
 
   public RunResult {
     findings = findings == null ? List.of() : List.copyOf(findings);
     confusion = confusion.stream().map(List::copyOf).toList();
     workers = workers == null ? null : List.copyOf(workers);
+  }
+
+  /** A result without stored answers. */
+  public RunResult(
+      String modelId,
+      long modelBytes,
+      long parameters,
+      int epochs,
+      long lastIteration,
+      double trainLoss,
+      @Nullable Double validationAccuracy,
+      double testAccuracy,
+      double testLoss,
+      List<List<Integer>> confusion,
+      double imagesPerSecond,
+      PhaseTimes seconds,
+      @Nullable List<WorkerCountChange> workers,
+      @Nullable Integer bestEpoch,
+      @Nullable Double validationError,
+      @Nullable NumberErrors testErrors,
+      @Nullable Estimate estimate,
+      List<Finding> findings) {
+    this(
+        modelId,
+        modelBytes,
+        parameters,
+        epochs,
+        lastIteration,
+        trainLoss,
+        validationAccuracy,
+        testAccuracy,
+        testLoss,
+        confusion,
+        imagesPerSecond,
+        seconds,
+        workers,
+        bestEpoch,
+        validationError,
+        testErrors,
+        estimate,
+        findings,
+        null);
   }
 
   /** The result of a run with classes. */
@@ -187,11 +232,16 @@ public record RunResult(
         List.of(),
         testErrors == null ? null : testErrors.withoutPoints(),
         estimate,
-        findings.stream().filter(RunResult::deniesTrees).toList());
+        findings.stream().filter(RunResult::deniesTrees).toList(),
+        answersId);
   }
 
   public RunResult withAssessment(Assessment assessment) {
-    return with(confusion, testErrors, assessment.estimate(), assessment.findings());
+    return with(confusion, testErrors, assessment.estimate(), assessment.findings(), answersId);
+  }
+
+  public RunResult withAnswers(@Nullable String blobId) {
+    return with(confusion, testErrors, estimate, findings, blobId);
   }
 
   /** A result that was stored without an estimate gets that of its test items. */
@@ -200,14 +250,15 @@ public record RunResult(
       return this;
     }
     Estimate ofTest = testErrors == null ? Estimate.ofConfusion(confusion) : testErrors.estimate();
-    return with(confusion, testErrors, ofTest, findings);
+    return with(confusion, testErrors, ofTest, findings, answersId);
   }
 
   private RunResult with(
       List<List<Integer>> matrix,
       @Nullable NumberErrors errors,
       @Nullable Estimate expected,
-      List<Finding> found) {
+      List<Finding> found,
+      @Nullable String answers) {
     return new RunResult(
         modelId,
         modelBytes,
@@ -226,7 +277,8 @@ public record RunResult(
         validationError,
         errors,
         expected,
-        found);
+        found,
+        answers);
   }
 
   public @Nullable Score validationScore() {

@@ -1,6 +1,7 @@
 package io.trainyard.data.item;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +20,8 @@ public final class FoldAssignment {
   }
 
   /**
-   * Cuts the items into {@code count} folds.
+   * Cuts the items into {@code count} folds. In a later version of a dataset, items keep the folds
+   * that they had with this count and seed, unless that leaves a fold empty.
    *
    * @param labels the class of each pooled item, or the rank of its number
    * @param numbers whether the labels are ranks
@@ -28,15 +30,50 @@ public final class FoldAssignment {
   public static FoldAssignment of(
       int[] labels, boolean numbers, ItemGroups itemGroups, int count, long seed) {
     int[] groups = itemGroups.first(labels.length);
-    if (count < 1 || count > Byte.MAX_VALUE || new GroupMembers(groups).groups().count() < count) {
+    if (count < 1 || count > Byte.MAX_VALUE || isTooFew(groups, count)) {
       throw new IllegalArgumentException("the items cannot be cut into " + count + " folds");
     }
+    return kept(labels.length, numbers, itemGroups, count, seed)
+        .orElseGet(() -> afresh(labels, numbers, groups, itemGroups.byTime(), count, seed));
+  }
+
+  private static boolean isTooFew(int[] groups, int folds) {
+    return new GroupMembers(groups).groups().count() < folds;
+  }
+
+  /** Cuts version 1 once more. Added groups take turns, first in the folds, then in the halves. */
+  private static Optional<FoldAssignment> kept(
+      int items, boolean numbers, ItemGroups now, int count, long seed) {
+    FoldHistory history = now.history();
+    if (history == null) {
+      return Optional.empty();
+    }
+    boolean withTest = items > now.position(Split.TEST, 0);
+    int pooled = withTest ? history.strata().length : history.first().position(Split.TEST, 0);
+    int[] groups = history.first().first(pooled);
+    if (isTooFew(groups, count)) {
+      return Optional.empty();
+    }
+    FoldAssignment first =
+        afresh(Arrays.copyOf(history.strata(), pooled), numbers, groups, now.byTime(), count, seed);
+    FoldAssignment kept = new FoldAssignment(new byte[items], new byte[items]);
+    for (int at = 0; at < items; at++) {
+      int slot = history.slots()[at];
+      kept.folds[at] = slot < 0 ? first.folds[history.ids()[at]] : (byte) (slot % count);
+      kept.halves[at] = slot < 0 ? first.halves[history.ids()[at]] : (byte) (slot / count % 2);
+    }
+    return Optional.of(kept)
+        .filter(all -> IntStream.range(0, items).map(all::foldOf).distinct().count() == count);
+  }
+
+  private static FoldAssignment afresh(
+      int[] labels, boolean numbers, int[] groups, boolean byTime, int count, long seed) {
     int[] strata = numbers ? Partition.strataByRank(labels, 2 * count) : labels;
-    byte[] folds = cut(strata, groups, itemGroups.byTime(), count, seed);
+    byte[] folds = cut(strata, groups, byTime, count, seed);
     byte[] halves = new byte[labels.length];
     for (int fold = 0; fold < count; fold++) {
       int[] items = positions(folds, fold).toArray();
-      byte[] half = cut(pick(strata, items), pick(groups, items), itemGroups.byTime(), 2, seed);
+      byte[] half = cut(pick(strata, items), pick(groups, items), byTime, 2, seed);
       for (int i = 0; i < items.length; i++) {
         halves[items[i]] = half[i];
       }

@@ -1,6 +1,7 @@
 package io.trainyard.data.item;
 
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which items of a stored dataset are not independent of each other: equal items, the rows of one
@@ -12,6 +13,7 @@ public final class ItemGroups {
   private final int validation;
   private final boolean byTime;
   private final boolean testDrawn;
+  private final @Nullable FoldHistory history;
 
   /**
    * Copies the groups of a dataset with so many training and validation items.
@@ -20,11 +22,17 @@ public final class ItemGroups {
    * @param byTime whether the dataset is split by time; later groups then have higher numbers
    */
   public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
-    this(groups.clone(), training, validation, byTime, false);
+    this(groups.clone(), training, validation, byTime, false, null);
   }
 
   private ItemGroups(
-      int[] groups, int training, int validation, boolean byTime, boolean testDrawn) {
+      int[] groups,
+      int training,
+      int validation,
+      boolean byTime,
+      boolean testDrawn,
+      @Nullable FoldHistory history) {
+    this.history = history;
     this.testDrawn = testDrawn;
     this.groups = groups;
     this.training = training;
@@ -40,7 +48,16 @@ public final class ItemGroups {
 
   /** The same groups for test items that were drawn at random, without the user asking for them. */
   public ItemGroups withDrawnTest() {
-    return new ItemGroups(groups, training, validation, byTime, true);
+    return new ItemGroups(groups, training, validation, byTime, true, history);
+  }
+
+  /** The same groups for a later version of a dataset. */
+  public ItemGroups withHistory(FoldHistory earlier) {
+    return new ItemGroups(groups, training, validation, byTime, testDrawn, earlier);
+  }
+
+  @Nullable FoldHistory history() {
+    return history;
   }
 
   public boolean testDrawn() {
@@ -49,13 +66,18 @@ public final class ItemGroups {
 
   /** The same number for the items of one group, in whichever split they are. */
   public int groupOf(Split split, long index) {
+    return at(position(split, index));
+  }
+
+  /** Counts the items through the splits in their order. */
+  public int position(Split split, long index) {
     long before =
         switch (split) {
           case TRAINING -> 0;
           case VALIDATION -> training;
           case TEST -> training + validation;
         };
-    return at(Math.toIntExact(before + index));
+    return Math.toIntExact(before + index);
   }
 
   /**

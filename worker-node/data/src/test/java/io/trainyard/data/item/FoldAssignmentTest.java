@@ -90,4 +90,51 @@ class FoldAssignmentTest {
             () -> FoldAssignment.of(new int[4], false, groups(new int[] {0, 0, 2, 2}, false), 3, 1))
         .hasMessageContaining("3 folds");
   }
+
+  @Test
+  void itemsOfALaterVersionKeepTheirFoldsAndAddedOnesTakeTurns() {
+    for (int seed = 0; seed < 50; seed++) {
+      Random random = new Random(seed);
+      int[] labels = random.ints(70, 0, 3).toArray();
+      ItemGroups first = new ItemGroups(random.ints(70, 0, 60).toArray(), 50, 10, false);
+      boolean numbers = random.nextBoolean();
+      int test = random.nextBoolean() ? 10 : 0;
+      // The last training item fills the place of item 3, and ten items follow the others.
+      int[] ids =
+          IntStream.range(0, 79)
+              .map(at -> at == 3 ? 49 : at < 49 ? at : at < 59 ? at + 21 : at - 9)
+              .toArray();
+      int[] slots = Arrays.stream(ids).map(id -> Math.max(-1, id - 70)).toArray();
+      ItemGroups later =
+          ItemGroups.none(59, 10).withHistory(new FoldHistory(first, labels, ids, slots));
+
+      FoldAssignment before =
+          FoldAssignment.of(Arrays.copyOf(labels, 60 + test), numbers, first, 5, seed);
+      FoldAssignment after =
+          FoldAssignment.of(random.ints(69 + test, 0, 3).toArray(), numbers, later, 5, seed);
+
+      for (int at = 0; at < 69 + test; at++) {
+        int slot = slots[at];
+        assertThat(after.foldOf(at)).isEqualTo(slot < 0 ? before.foldOf(ids[at]) : slot % 5);
+        assertThat(after.halfOf(at)).isEqualTo(slot < 0 ? before.halfOf(ids[at]) : slot / 5);
+      }
+    }
+  }
+
+  @Test
+  void dealsALaterVersionAnewIfAFoldWouldBeEmpty() {
+    ItemGroups first = ItemGroups.none(6, 0);
+    int[] ofOneFold = FoldAssignment.of(new int[6], false, first, 2, 1).positions(0).toArray();
+    ItemGroups shrunk =
+        ItemGroups.none(3, 0)
+            .withHistory(new FoldHistory(first, new int[6], ofOneFold, new int[] {-1, -1, -1}));
+    ItemGroups grown =
+        ItemGroups.none(3, 0)
+            .withHistory(
+                new FoldHistory(
+                    ItemGroups.none(2, 0), new int[2], new int[] {0, 1, 2}, new int[] {-1, -1, 0}));
+
+    assertThat(folds(FoldAssignment.of(new int[3], false, shrunk, 2, 1), 3)).contains(0, 1);
+    assertThat(folds(FoldAssignment.of(new int[3], false, grown, 3, 1), 3)).contains(0, 1, 2);
+  }
 }

@@ -24,10 +24,13 @@ public final class Assessor {
   private static final int ENOUGH_LEARNED = 500;
   private static final int MOST_LEARNED = 20_000;
 
+  /** An assessment, and the answers on which its estimate rests. */
+  public record Result(Assessment assessment, ModelAnswers answers) {}
+
   private Assessor() {}
 
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
-  public static Optional<Assessment> assess(FinishedTraining training, ValidationCurve curve)
+  public static Optional<Result> assess(FinishedTraining training, ValidationCurve curve)
       throws IOException {
     ItemAnswerer networks = new ItemAnswerer(training);
     Judge judge = training.judge();
@@ -42,7 +45,10 @@ public final class Assessor {
         Evidence.of(training, heldOut, AveragingGain.of(training, networks, heldOut));
     return evidence.isEmpty()
         ? Optional.empty()
-        : Optional.of(explain(training, networks, heldOut, evidence.get(), curve));
+        : Optional.of(
+            new Result(
+                explain(training, networks, heldOut, evidence.get(), curve),
+                ModelAnswers.of(training, evidence.get())));
   }
 
   private static Assessment explain(

@@ -21,7 +21,7 @@ record Estimator(Function<Position, Integer> groupOf, Judge judge) {
    * The variance inflation of cross-validation (see Nadeau and Bengio): each fold's network learned
    * the items of the others, so the answers count as so many times fewer items.
    */
-  private static final double FOLD_DEPENDENCE = 1.5;
+  static final double FOLD_DEPENDENCE = 1.5;
 
   /** From the answers of the model itself; needs at least one. */
   Estimate ofTestItems(List<JudgedAnswer> answers) {

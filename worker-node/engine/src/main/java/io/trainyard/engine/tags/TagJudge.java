@@ -42,6 +42,16 @@ record TagJudge(List<String> names, Calibration calibration) implements Judge {
       return errorOf(actual, given);
     }
 
+    @Override
+    public List<Double> labelValues() {
+      return actual.stream().asDoubleStream().boxed().toList();
+    }
+
+    @Override
+    public List<Double> answerValues() {
+      return given.stream().asDoubleStream().boxed().toList();
+    }
+
     int found() {
       return shared(actual, given);
     }

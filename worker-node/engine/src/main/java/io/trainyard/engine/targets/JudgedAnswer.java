@@ -1,5 +1,7 @@
 package io.trainyard.engine.targets;
 
+import java.util.List;
+
 /** An answer beside the label of its item, as a {@link Judge} makes it. */
 public interface JudgedAnswer {
 
@@ -8,6 +10,12 @@ public interface JudgedAnswer {
   /** 0 for a right answer; at most 1, or the distance from the true number. */
   double error();
 
+  /** The label as the index of its class, the indices of its tags, or its number. */
+  List<Double> labelValues();
+
+  /** The answer in the same form. */
+  List<Double> answerValues();
+
   /** With the calibrated probabilities of the predicted and of the actual class. */
   record OfClass(Position position, int actual, int predicted, float ofPredicted, float ofActual)
       implements JudgedAnswer {
@@ -15,6 +23,16 @@ public interface JudgedAnswer {
     @Override
     public double error() {
       return actual == predicted ? 0 : 1;
+    }
+
+    @Override
+    public List<Double> labelValues() {
+      return List.of((double) actual);
+    }
+
+    @Override
+    public List<Double> answerValues() {
+      return List.of((double) predicted);
     }
   }
 
@@ -25,6 +43,16 @@ public interface JudgedAnswer {
     @Override
     public double error() {
       return Math.abs(predicted - actual);
+    }
+
+    @Override
+    public List<Double> labelValues() {
+      return List.of(actual);
+    }
+
+    @Override
+    public List<Double> answerValues() {
+      return List.of(predicted);
     }
   }
 }

@@ -63,7 +63,7 @@ record AssessedTraining(
             () -> {});
     FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
     long before = cpuTime();
-    Assessment assessment = Assessor.assess(training, curve).orElseThrow();
+    Assessment assessment = Assessor.assess(training, curve).orElseThrow().assessment();
     return new AssessedTraining(
         training, assessment, (double) (cpuTime() - before) / trained, finished.test());
   }

@@ -153,7 +153,8 @@ class TreeAssessmentTest {
       FinishedTraining without =
           new FinishedTraining(alone, with.job(), answers.toList(), () -> {});
 
-      assertThat(Assessor.assess(without, new ValidationCurve()).orElseThrow().findings())
+      assertThat(
+              Assessor.assess(without, new ValidationCurve()).orElseThrow().assessment().findings())
           .extracting(Finding::code)
           .startsWith("WITHOUT_TREES");
       assertThat(run.assessment().findings())

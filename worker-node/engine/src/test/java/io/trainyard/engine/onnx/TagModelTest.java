@@ -114,7 +114,8 @@ class TagModelTest {
         Assessor.assess(
                 new FinishedTraining(model, job, finished.heldOut(), () -> {}),
                 new ValidationCurve())
-            .orElseThrow();
+            .orElseThrow()
+            .assessment();
 
     Estimate estimate = Objects.requireNonNull(assessment.estimate());
     assertThat(estimate.score().metric()).isEqualTo(ScoreMetric.F1);

@@ -147,8 +147,16 @@ public final class DatasetLoader implements AutoCloseable {
 
   /** The groups of a dataset's items. Blocking; throws as {@link #load} does. */
   public ItemGroups groups(DatasetManifest manifest, ChunkReadRetryPolicy retryPolicy) {
-    return ItemNotes.groups(
-        manifest, id -> Checksums.toArray(retryPolicy.call(() -> cache.read(id)).raw()));
+    VersionChain version = versions(manifest, retryPolicy);
+    return version.withFoldHistory(ItemNotes.groups(manifest, version.blobs()));
+  }
+
+  /** The dataset as a version, of which nothing is read yet. */
+  public VersionChain versions(DatasetManifest manifest, ChunkReadRetryPolicy retryPolicy) {
+    return VersionChain.of(
+        manifest,
+        id -> retryPolicy.call(() -> manifest(id)),
+        id -> Checksums.toArray(retryPolicy.call(() -> cache.read(id)).raw()));
   }
 
   /** The manifest of a dataset, without its chunks. Blocking; throws as {@link #load} does. */

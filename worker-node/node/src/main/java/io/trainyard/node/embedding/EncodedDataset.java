@@ -6,7 +6,9 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.VersionChain;
 import io.trainyard.node.helper.SharedJobs;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ public final class EncodedDataset implements SharedJobs {
   private static final int MOST_JOBS_AT_ONCE = 64;
 
   private final StoredEmbeddings stored;
+  private final InheritedEmbeddings inherited;
   private final RawItems raw;
   private final Callable<Embedder> opening;
   private final String worker;
@@ -38,11 +41,13 @@ public final class EncodedDataset implements SharedJobs {
    */
   public EncodedDataset(
       StoredEmbeddings stored,
+      VersionChain version,
       Function<Split, ChunkSource> chunks,
       Callable<Embedder> opening,
       String worker,
       ChunkReadRetryPolicy retry) {
     this.stored = stored;
+    this.inherited = new InheritedEmbeddings(version, stored, retry);
     this.raw = new RawItems(chunks);
     this.opening = opening;
     this.worker = worker;
@@ -55,7 +60,8 @@ public final class EncodedDataset implements SharedJobs {
   }
 
   /**
-   * The jobs without an intact result, each with its number of items.
+   * The jobs without an intact result, each with the number of items that need the encoder. Stores
+   * the results that earlier versions of the dataset have all the items for.
    *
    * @param step called after every few jobs; throws to stop
    */
@@ -66,14 +72,24 @@ public final class EncodedDataset implements SharedJobs {
       List<Optional<StoredEmbeddings.Result>> results =
           retry.call(() -> stored.read(group).toList());
       for (int i = 0; i < group.size(); i++) {
-        if (results.get(i).isEmpty()) {
+        int lacking = results.get(i).isEmpty() ? inherit(group.get(i), step) : 0;
+        if (lacking > 0) {
           // A dataset can have the same chunk several times.
-          missing.merge(group.get(i).name(), group.get(i).items(), Integer::sum);
+          missing.merge(group.get(i).name(), lacking, Integer::sum);
         }
       }
       step.run();
     }
     return missing;
+  }
+
+  /** Returns how many items are new; without any, the job is done. */
+  private int inherit(EncodingJob job, Runnable step) {
+    Map<Integer, ByteBuffer> known = inherited.of(job);
+    if (known.size() == job.items()) {
+      store(new JobRecords(job, raw.chunksOf(List.of(job), step).get(0), stored, known));
+    }
+    return job.items() - known.size();
   }
 
   /** The embeddings of a split, for a training; all jobs must be done. */
@@ -116,7 +132,8 @@ public final class EncodedDataset implements SharedJobs {
     List<Chunk> chunks = raw.chunksOf(jobs, step);
     List<JobRecords.Portion> portions =
         IntStream.range(0, jobs.size())
-            .mapToObj(i -> new JobRecords(jobs.get(i), chunks.get(i), stored))
+            .mapToObj(
+                i -> new JobRecords(jobs.get(i), chunks.get(i), stored, inherited.of(jobs.get(i))))
             .flatMap(job -> job.portions().stream())
             .toList();
     Embedder loaded = embedder(step);
@@ -127,14 +144,14 @@ public final class EncodedDataset implements SharedJobs {
 
   /** The thread that completes a job stores it, while the others go on. */
   private EncodingJob encode(JobRecords.Portion portion, Embedder loaded) {
-    EncodingJob job = portion.of().job();
-    if (!portion.encode(loaded)) {
-      return job;
-    }
+    return portion.encode(loaded) ? store(portion.of()) : portion.of().job();
+  }
+
+  private EncodingJob store(JobRecords done) {
     return retry.call(
         () -> {
-          stored.write(job, worker, portion.of().records());
-          return job;
+          stored.write(done.job(), worker, done.records());
+          return done.job();
         });
   }
 

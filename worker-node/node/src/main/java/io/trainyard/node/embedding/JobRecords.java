@@ -4,7 +4,9 @@ import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.engine.encoder.Embedder;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -21,9 +23,10 @@ final class JobRecords {
   private final int recordBytes;
   private final int itemsOfPortion;
   private final byte[] records;
+  private final int[] unknown;
   private final AtomicInteger missing;
 
-  /** Consecutive items, counted from the first one of their job. */
+  /** Some of the items that need the encoder, counted among these. */
   record Portion(JobRecords of, int from, int to) {
     /** Returns whether this has completed the job. */
     boolean encode(Embedder embedder) {
@@ -31,7 +34,11 @@ final class JobRecords {
     }
   }
 
-  JobRecords(EncodingJob job, Chunk chunk, StoredEmbeddings stored) {
+  /**
+   * @param known embeddings by the index of their item in the job
+   */
+  JobRecords(
+      EncodingJob job, Chunk chunk, StoredEmbeddings stored, Map<Integer, ByteBuffer> known) {
     this.job = job;
     this.chunk = chunk;
     this.recordBytes = stored.recordBytes();
@@ -39,7 +46,10 @@ final class JobRecords {
     int small = BYTES_OF_PORTION / (chunk.raw().length / chunk.items());
     this.itemsOfPortion = (int) Math.max(1, Math.min(small, quick));
     this.records = new byte[job.items() * recordBytes];
-    this.missing = new AtomicInteger(job.items());
+    this.unknown =
+        IntStream.range(0, job.items()).filter(item -> !known.containsKey(item)).toArray();
+    this.missing = new AtomicInteger(unknown.length);
+    known.forEach((item, embedding) -> afterLabel(item).put(embedding));
   }
 
   EncodingJob job() {
@@ -51,24 +61,30 @@ final class JobRecords {
     return records;
   }
 
+  /** At least one, which completes the job also if all its items are known by now. */
   List<Portion> portions() {
-    return IntStream.iterate(0, from -> from < job.items(), from -> from + itemsOfPortion)
-        .mapToObj(from -> new Portion(this, from, Math.min(job.items(), from + itemsOfPortion)))
+    return IntStream.iterate(
+            0, from -> from == 0 || from < unknown.length, from -> from + itemsOfPortion)
+        .mapToObj(from -> new Portion(this, from, Math.min(unknown.length, from + itemsOfPortion)))
         .toList();
   }
 
   private boolean encode(int from, int to, Embedder embedder) {
-    int first = job.key().firstItem() + from;
     List<ItemContent> items =
-        IntStream.range(first, first + to - from).mapToObj(chunk::content).toList();
-    float[][] embeddings = embedder.embed(items);
-    ByteBuffer into = ByteBuffer.wrap(records, from * recordBytes, items.size() * recordBytes);
+        Arrays.stream(unknown, from, to)
+            .mapToObj(item -> chunk.content(job.key().firstItem() + item))
+            .toList();
+    float[][] embeddings = items.isEmpty() ? new float[0][] : embedder.embed(items);
     for (int i = 0; i < items.size(); i++) {
-      chunk.copyLabel(first + i, into);
-      for (float number : embeddings[i]) {
-        into.putFloat(number);
-      }
+      afterLabel(unknown[from + i]).asFloatBuffer().put(embeddings[i]);
     }
     return missing.addAndGet(-items.size()) == 0;
+  }
+
+  /** Writes the label that the item has in this version, and returns the place of its embedding. */
+  private ByteBuffer afterLabel(int item) {
+    ByteBuffer into = ByteBuffer.wrap(records, item * recordBytes, recordBytes);
+    chunk.copyLabel(job.key().firstItem() + item, into);
+    return into;
   }
 }

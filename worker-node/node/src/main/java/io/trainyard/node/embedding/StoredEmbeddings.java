@@ -47,6 +47,11 @@ public final class StoredEmbeddings {
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }
 
+  /** Those of another dataset by the same encoder. */
+  StoredEmbeddings of(DatasetManifest other) {
+    return new StoredEmbeddings(table, other, embedding);
+  }
+
   /** The jobs of a split, in the order of its items. */
   public List<EncodingJob> jobs(Split split) {
     return EncodingJob.of(manifest, split, embedding);

@@ -5,10 +5,12 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.model.Attachment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.node.dataset.VersionChain;
 import io.trainyard.node.master.predict.StoredModelLoader;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads assessments from model files, and adds the items that they refer to. Thread-safe. */
 public final class AssessmentService implements Assessments {
@@ -32,6 +35,7 @@ public final class AssessmentService implements Assessments {
   private final StoredModelLoader.Blobs blobs;
   private final AssessedItemLoader.Items items;
   private final Function<String, List<String>> warnings;
+  private final ImprovementFinder improvements;
 
   /** Users page through one assessment. Soft, because it can have many mistakes. */
   private volatile SoftReference<Stored> last = new SoftReference<>(null);
@@ -45,11 +49,18 @@ public final class AssessmentService implements Assessments {
       Supplier<RunRegistry> registry,
       StoredModelLoader.Blobs blobs,
       AssessedItemLoader.Items items,
-      Function<String, List<String>> warnings) {
+      Function<String, List<String>> warnings,
+      Function<String, Optional<VersionChain>> versions) {
     this.registry = registry;
     this.blobs = blobs;
     this.items = items;
     this.warnings = warnings;
+    this.improvements = new ImprovementFinder(blobs, versions);
+  }
+
+  @Override
+  public Improvement improvement(String model, @Nullable String since) throws IOException {
+    return improvements.find(registry.get(), model, since);
   }
 
   @Override

@@ -37,7 +37,10 @@ final class ImportRules {
 
   private static Optional<RunPhase.Ended> endPhase(RunView view) {
     return switch (view.state()) {
-      case SUCCEEDED -> Optional.ofNullable(view.result()).map(RunPhase.Succeeded::new);
+      // Exports leave the held-out answers out.
+      case SUCCEEDED ->
+          Optional.ofNullable(view.result())
+              .map(result -> new RunPhase.Succeeded(result.withAnswers(null)));
       case FAILED -> Optional.ofNullable(view.error()).map(RunPhase.Failed::new);
       case CANCELLED ->
           Optional.of(

@@ -124,6 +124,11 @@ public record Run(
         : Optional.empty();
   }
 
+  /** The blob with the held-out answers of its model, which go when the model goes. */
+  public Optional<String> answersId() {
+    return Optional.ofNullable(result()).filter(result -> hasModel()).map(RunResult::answersId);
+  }
+
   /** Its position in the queue, also if it is not queued at the moment. */
   public QueuePosition queuePosition() {
     return new QueuePosition(priority, submittedOffset());

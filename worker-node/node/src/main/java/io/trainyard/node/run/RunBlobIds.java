@@ -14,7 +14,7 @@ public final class RunBlobIds {
     return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
   }
 
-  /** Ids of the model and the checkpoints that one run needs. */
+  /** Ids of the model, its answers and the checkpoints that one run needs. */
   public static Stream<String> of(Run run) {
     Stream<String> kept = run.checkpoints().kept().stream().map(Checkpoint::blobId);
     Checkpoint startFrom = run.submission().startFrom();
@@ -22,6 +22,7 @@ public final class RunBlobIds {
         run.hasEnded()
             ? run.resumeCheckpoint().map(Checkpoint::blobId).stream()
             : Stream.ofNullable(startFrom).map(Checkpoint::blobId);
-    return Stream.of(kept, begin, run.modelId().stream()).flatMap(ids -> ids);
+    return Stream.of(kept, begin, run.modelId().stream(), run.answersId().stream())
+        .flatMap(ids -> ids);
   }
 }

@@ -1,8 +1,10 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Tells how good models are and why they err. Blocking; failures are TrainyardExceptions. */
 public interface Assessments {
@@ -18,4 +20,11 @@ public interface Assessments {
 
   /** Adds the pictures to their positions. */
   SimilarPictures withPictures(SimilarPictures positions);
+
+  /**
+   * Whether a model is better than an earlier one.
+   *
+   * @param since null for the model of an earlier version that it comes from, or else the newest
+   */
+  Improvement improvement(String model, @Nullable String since) throws IOException;
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.calibration.Safeguards;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -29,7 +30,10 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
 
   /** A model that is ready to be stored. Only numbers have errors. */
   record Assessed(
-      TrainedModel model, Optional<Assessment> assessment, @Nullable NumberErrors testErrors) {}
+      TrainedModel model,
+      Optional<Assessment> assessment,
+      Optional<ModelAnswers> answers,
+      @Nullable NumberErrors testErrors) {}
 
   Assessed assess(
       TrainedModel model,
@@ -43,12 +47,17 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
         ModelInUse inUse =
             new ModelInUse(model.provenance(), model::predictNumbers, pretrained::forecast);
         WholeTables.Judged judged = own.get().judge(model, inUse, () -> step(control));
-        return new Assessed(judged.model(), Optional.of(judged.assessment()), judged.errors());
+        return new Assessed(
+            judged.model(), Optional.of(judged.assessment()), Optional.empty(), judged.errors());
       }
     }
     TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
+    Optional<Assessor.Result> found = ofHeldOut(safe, job, finished.heldOut(), control);
     return new Assessed(
-        safe, ofHeldOut(safe, job, finished.heldOut(), control), finished.test().errors());
+        safe,
+        found.map(Assessor.Result::assessment),
+        found.map(Assessor.Result::answers),
+        finished.test().errors());
   }
 
   /** The model as it is if that fails; its predictions then have no mark. */
@@ -65,7 +74,7 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
   }
 
   /** Empty if that fails: the hours of a training are worth more than their assessment. */
-  private Optional<Assessment> ofHeldOut(
+  private Optional<Assessor.Result> ofHeldOut(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
       return Assessor.assess(new FinishedTraining(model, job, heldOut, () -> step(control)), curve);

@@ -78,6 +78,10 @@ final class ModelSaver {
     BlobRecord model =
         control.retryUntilImmediateStop(
             () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(assessed, out), attributes));
+    String answersId =
+        judged.answers().isEmpty()
+            ? null
+            : store(judged.answers().get().bytes(), attributes, control);
     double saveSeconds = (System.nanoTime() - start) / NANOS;
     RunResult result =
         result(
@@ -94,7 +98,15 @@ final class ModelSaver {
                 backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
-    return result.withAssessment(WeakerModel.mark(known, attemptSpec));
+    return result.withAssessment(WeakerModel.mark(known, attemptSpec)).withAnswers(answersId);
+  }
+
+  /** Version 0.2.0 would refuse a model with one more entry, and a blob of a new kind. */
+  private String store(byte[] answers, Map<String, String> attributes, TrainingControl control) {
+    return control
+        .retryUntilImmediateStop(
+            () -> blobs.put(BlobKind.MANIFEST, out -> out.write(answers), attributes))
+        .id();
   }
 
   private static RunResult result(

@@ -46,6 +46,7 @@ final class RunDatasets implements HelperDatasetInfo.Loader {
       DatasetManifest manifest, Embedding embedding, ChunkReadRetryPolicy retry) {
     return new EncodedDataset(
         new StoredEmbeddings(resources.blobs().embeddings(), manifest, embedding),
+        resources.data().versions(manifest, retry),
         split -> resources.data().chunks(manifest, split, retry),
         () -> embedding.open(resources.weights()),
         resources.workerId(),

@@ -17,6 +17,7 @@ import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.node.dataset.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.SplitChunks;
+import io.trainyard.node.dataset.VersionChain;
 import io.trainyard.node.store.EmbeddingTable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -72,6 +73,7 @@ final class NumberedPictures {
   EncodedDataset on(String worker, EmbeddingTable table, Runnable beforeItems) {
     return new EncodedDataset(
         new StoredEmbeddings(table, manifest, embedding),
+        VersionChain.of(manifest, id -> manifest, id -> new byte[0]),
         this::chunks,
         () -> open(beforeItems),
         worker,

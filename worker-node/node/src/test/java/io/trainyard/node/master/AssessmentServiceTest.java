@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -163,7 +164,8 @@ class AssessmentServiceTest {
           return true;
         },
         items,
-        id -> warnings.get());
+        id -> warnings.get(),
+        id -> Optional.empty());
   }
 
   private static AssessedItem mistake(int index) {

@@ -121,4 +121,18 @@ class ImportRulesTest {
     assertThat(here.run("b").phase()).isInstanceOf(RunPhase.Failed.class);
     assertThat(RunBlobIds.of(here.registry())).containsExactly("c");
   }
+
+  @Test
+  void heldOutAnswersAreKeptWhereTheyWereStoredAndAreNotImported() {
+    RunScenario there = new RunScenario();
+    Owner owner = there.worker("worker-7");
+    there
+        .running("a", owner)
+        .then(new Succeeded("a", 1, owner, RunScenario.result().withAnswers("h")));
+
+    here.then(new Imported("a", null, there.ended("a", "m")));
+
+    assertThat(RunBlobIds.of(there.registry())).containsExactlyInAnyOrder("m", "h");
+    assertThat(RunBlobIds.of(here.registry())).containsExactly("m");
+  }
 }

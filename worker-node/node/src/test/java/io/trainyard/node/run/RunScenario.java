@@ -68,10 +68,12 @@ public final class RunScenario {
 
   /** A run that was submitted, opened, claimed and started. */
   public RunScenario running(String runId, Owner owner) {
-    return submitted(runId)
-        .opened(runId, 1)
-        .then(new Claimed(runId, 1, owner))
-        .then(new Started(runId, 1, owner, 0, START, START));
+    return submitted(runId).opened(runId, 1).claimed(runId, owner);
+  }
+
+  /** Starts the first attempt, which has been opened. */
+  public RunScenario claimed(String runId, Owner owner) {
+    return then(new Claimed(runId, 1, owner)).then(new Started(runId, 1, owner, 0, START, START));
   }
 
   /** The part of an export that describes an ended run. */

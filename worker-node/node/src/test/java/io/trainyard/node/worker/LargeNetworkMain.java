@@ -112,7 +112,8 @@ final class LargeNetworkMain implements TrainingListener {
     Path model = folder.resolve("model.zip");
     RunSpec spec = new RunSpec(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
     new ModelSaver(
-            (kind, content, attributes) -> store(model, content),
+            (kind, content, attributes) ->
+                store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
             new ValidationCurve(),
             file -> folder)
         .save(

@@ -24,7 +24,15 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
         Route.MODEL_ASSESSMENT, executors.predictions(), Set.of(), 0, TIMEOUT, this::assessment);
-    handlers.onExecutor(Route.MODEL_IMPROVEMENT, executors.predictions(), this::assessment);
+    handlers.onExecutorWithFile(
+        Route.MODEL_IMPROVEMENT,
+        executors.predictions(),
+        Set.of(),
+        0,
+        TIMEOUT,
+        request ->
+            assessments.improvement(
+                request.pathParameter("model"), request.queryParameter("since").orElse(null)));
     handlers.onExecutorWithFile(
         Route.MODEL_SIMILAR,
         executors::forLargeItem,

@@ -149,7 +149,9 @@ routes:
       {{> model-reference}}
     query:
       - name: since
-        description: The earlier model; by default that of the run which this one was cloned from.
+        description: >-
+          The earlier model. By default, the model of an earlier version that this run was derived
+          from, or else the newest one of the nearest earlier version. Without one, the outcome is unknown.
         schema: {type: string}
     errors: [MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 

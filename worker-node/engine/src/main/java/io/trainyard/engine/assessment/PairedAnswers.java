@@ -1,0 +1,142 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares two models on the items that both have answered, by the labels of the later one. */
+public final class PairedAnswers {
+  private static final int FEWEST_ITEMS = 20;
+  private static final double ONLY_MISTAKES = 0.8;
+
+  /** Deviations of a 95 % interval, widened because each answer also depends on a training. */
+  private static final double DEVIATIONS = 1.96 * Math.sqrt(Estimator.FOLD_DEPENDENCE);
+
+  private final ScoreMetric metric;
+  private final List<Pair> pairs = new ArrayList<>();
+
+  /** What the earlier model lost on all items, by the labels that it had. */
+  private final List<Loss> earlier = new ArrayList<>();
+
+  /** Those of these whose items were then corrected or left out. */
+  private final List<Loss> changed = new ArrayList<>();
+
+  /** The error of several items is the sum of what they lose over the sum of their sizes. */
+  private record Loss(double lost, double size) {
+    static Loss sum(Stream<Loss> all) {
+      return all.reduce(new Loss(0, 0), (a, b) -> new Loss(a.lost + b.lost, a.size + b.size));
+    }
+
+    double rate() {
+      return size == 0 ? 0 : lost / size;
+    }
+
+    /** How far one of the items of this sum moves its rate. */
+    double pull(Loss item) {
+      return size == 0 ? 0 : (item.lost - rate() * item.size) / size;
+    }
+  }
+
+  private record Pair(int group, Loss before, Loss after) {}
+
+  /** Both have the positions and classes of the later version. */
+  public PairedAnswers(ModelAnswers before, ModelAnswers after) {
+    metric = after.metric();
+    Map<Integer, Answer> later =
+        after.answers().stream().collect(Collectors.toMap(Answer::position, one -> one));
+    for (Answer old : before.answers()) {
+      Answer now = later.get(old.position());
+      Loss then = loss(old.label(), old.answer());
+      earlier.add(then);
+      if (old.position() < 0 || (now != null && !now.label().equals(old.label()))) {
+        changed.add(then);
+      }
+      if (now != null) {
+        pairs.add(
+            new Pair(
+                now.group(), loss(now.label(), old.answer()), loss(now.label(), now.answer())));
+      }
+    }
+  }
+
+  /** For shares, the rate is what the micro F1 lacks; with one class each, that is the accuracy. */
+  private Loss loss(List<Double> label, List<Double> answer) {
+    if (!metric.isShare()) {
+      return new Loss(Math.abs(label.get(0) - answer.get(0)), 1);
+    }
+    double size = label.size() + answer.size();
+    return new Loss(size - 2.0 * answer.stream().filter(label::contains).count(), size);
+  }
+
+  /** The caveats are those that the answers cannot show. */
+  public Improvement improvement(String sinceRunId, List<String> caveats) {
+    if (pairs.size() < FEWEST_ITEMS) {
+      return ImprovementWords.unknown(sinceRunId, pairs.size(), Improvement.FEW_SHARED_ITEMS);
+    }
+    Loss before = Loss.sum(pairs.stream().map(Pair::before));
+    Loss after = Loss.sum(pairs.stream().map(Pair::after));
+    double gain = before.rate() - after.rate();
+    double margin = DEVIATIONS * deviation(before, after);
+    double low = gain - margin;
+    double high =
+        gain + margin >= 0 ? gain + margin : Math.min(0, gain + margin + headStart(before));
+    return ImprovementWords.addTo(
+        new Improvement(
+            low > 0 ? Improvement.BETTER : high < 0 ? Improvement.WORSE : Improvement.WITHIN_NOISE,
+            sinceRunId,
+            pairs.size(),
+            score(before),
+            score(after),
+            low,
+            high,
+            (int) pairs.stream().filter(pair -> pair.after.lost < pair.before.lost).count(),
+            (int) pairs.stream().filter(pair -> pair.after.lost > pair.before.lost).count(),
+            Stream.concat(
+                    Stream.of(Improvement.ONLY_MISTAKES).filter(code -> onlyMistakes()),
+                    caveats.stream())
+                .toList(),
+            ""));
+  }
+
+  private Score score(Loss sum) {
+    return metric.of(metric.isShare() ? 1 - sum.rate() : sum.rate());
+  }
+
+  /**
+   * That of the gain if each group could as well have favoured the other model, as in McNemar's
+   * test. A bootstrap would call four fixed items a proof. A share is never surer than one item.
+   */
+  private double deviation(Loss before, Loss after) {
+    double each = (before.rate() - after.rate()) / pairs.size();
+    Map<Integer, Double> gains = new TreeMap<>();
+    for (Pair pair : pairs) {
+      gains.merge(
+          pair.group, each + before.pull(pair.before) - after.pull(pair.after), Double::sum);
+    }
+    double squares = gains.values().stream().mapToDouble(gain -> gain * gain).sum();
+    return Math.max(Math.sqrt(squares), metric.isShare() ? 1.0 / pairs.size() : 0);
+  }
+
+  /**
+   * What the earlier model has gained because the changes were picked among its own mistakes. An
+   * equal model has nothing like it, and would be called worse.
+   */
+  private double headStart(Loss shared) {
+    Loss picked = Loss.sum(changed.stream());
+    double excess = picked.lost - Loss.sum(earlier.stream()).rate() * picked.size;
+    return Math.max(0, excess) / Math.max(1, shared.size);
+  }
+
+  private boolean onlyMistakes() {
+    double usual = metric.isShare() ? 0 : Loss.sum(earlier.stream()).rate();
+    long mistakes = changed.stream().filter(one -> one.lost > usual).count();
+    return mistakes > 0 && mistakes >= ONLY_MISTAKES * changed.size();
+  }
+}

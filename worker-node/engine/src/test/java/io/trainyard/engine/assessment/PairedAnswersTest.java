@@ -1,0 +1,167 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PairedAnswersTest {
+  private static final int TRIALS = 400;
+  private final Random random = new Random(5);
+
+  @Test
+  void countsWhatWasFixedAndBroken() {
+    Improvement found =
+        compare(classes(100, at -> at < 14), classes(100, at -> at == 0 || at == 99));
+
+    assertThat(found.sentence())
+        .isEqualTo(
+            "It helped: 98 % right, before 86 %, on the 100 items that both were tested on (13 fixed, 1 newly wrong).");
+    assertThat(found.low()).isCloseTo(0.12 - 1.96 * Math.sqrt(1.5 * 14) / 100, within(1e-9));
+    assertThat(compare(classes(100, at -> at < 2), classes(100, at -> at < 14)).outcome())
+        .isEqualTo(Improvement.WORSE);
+  }
+
+  @Test
+  void fourFixedItemsProveNothingAndNineteenItemsAreTooFew() {
+    assertThat(compare(classes(150, at -> at < 4), classes(150, at -> false)).outcome())
+        .isEqualTo(Improvement.WITHIN_NOISE);
+    Improvement few = compare(classes(19, at -> true), classes(150, at -> false));
+    assertThat(few.outcome()).isEqualTo(Improvement.UNKNOWN);
+    assertThat(few.caveats()).containsExactly(Improvement.FEW_SHARED_ITEMS);
+  }
+
+  @Test
+  void tagsAreJudgedByTheirMicroF1AndNumbersByTheirError() {
+    Improvement tags =
+        compare(
+            all(ScoreMetric.F1, List.of(0.0, 1.0), List.of(1.0)),
+            all(ScoreMetric.F1, List.of(0.0, 1.0), List.of(0.0, 1.0, 2.0)));
+    Improvement none =
+        compare(
+            all(ScoreMetric.F1, List.of(), List.of()), all(ScoreMetric.F1, List.of(), List.of()));
+    Improvement numbers =
+        compare(
+            all(ScoreMetric.ERROR, List.of(10.0), List.of(12.0)),
+            all(ScoreMetric.ERROR, List.of(10.0), List.of(7.0)));
+
+    assertThat(tags.sentence()).startsWith("It helped: an F1 of 80 %, before 67 %");
+    assertThat(none.outcome()).isEqualTo(Improvement.WITHIN_NOISE);
+    assertThat(numbers.sentence()).startsWith("It got worse: off by 3, before 2,");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACCURACY", "F1", "ERROR"})
+  void equalModelsAreRarelyToldApartAndABetterOneIsFound(ScoreMetric metric) {
+    for (int[] size : new int[][] {{30, 1}, {150, 1}, {200, 20}}) {
+      assertThat(
+              trials(
+                  () ->
+                      compare(
+                          drawn(metric, size[0], size[1], 0.2),
+                          drawn(metric, size[0], size[1], 0.2))))
+          .filteredOn(found -> !found.outcome().equals(Improvement.WITHIN_NOISE))
+          .hasSizeLessThan(TRIALS / 30);
+    }
+    assertThat(trials(() -> compare(drawn(metric, 300, 1, 0.25), drawn(metric, 300, 1, 0.1))))
+        .filteredOn(found -> found.outcome().equals(Improvement.BETTER))
+        .hasSizeGreaterThan(TRIALS * 9 / 10);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACCURACY", "F1", "ERROR"})
+  void changingOnlyMistakesIsSaidAndDoesNotMakeAnEqualModelWorse(ScoreMetric metric) {
+    List<Improvement> all =
+        trials(() -> afterChanging(metric, one -> !one.label().equals(one.answer())));
+
+    assertThat(all).allMatch(found -> found.caveats().equals(List.of(Improvement.ONLY_MISTAKES)));
+    assertThat(all)
+        .filteredOn(found -> !found.outcome().equals(Improvement.WITHIN_NOISE))
+        .hasSizeLessThan(TRIALS / 30);
+    assertThat(trials(() -> afterChanging(metric, one -> one.position() % 10 == 0)))
+        .allMatch(found -> found.caveats().isEmpty());
+  }
+
+  @Test
+  void theEarlierModelIsJudgedByTheCorrectedLabels() {
+    List<Answer> corrected = new ArrayList<>(classes(50, at -> false).answers());
+    corrected.set(0, new Answer(0, 0, List.of(1.0), List.of(1.0)));
+
+    Improvement found =
+        compare(classes(50, at -> at == 0), new ModelAnswers(ScoreMetric.ACCURACY, corrected));
+
+    assertThat(found.before()).isEqualTo(ScoreMetric.ACCURACY.of(1));
+    assertThat(found.caveats()).containsExactly(Improvement.ONLY_MISTAKES);
+  }
+
+  @Test
+  void answersAreReadAsTheyWereWritten() throws IOException {
+    for (ScoreMetric metric : List.of(ScoreMetric.F1, ScoreMetric.ERROR)) {
+      ModelAnswers answers = drawn(metric, 500, 3, 0.5);
+      assertThat(ModelAnswers.read(answers.bytes())).isEqualTo(answers);
+    }
+  }
+
+  /** Leaves out items, and compares with an equal model. */
+  private Improvement afterChanging(ScoreMetric metric, Predicate<Answer> leftOut) {
+    ModelAnswers before = drawn(metric, 300, 1, 0.1);
+    IntPredicate stays = at -> !leftOut.test(before.answers().get(at));
+    List<Answer> after =
+        drawn(metric, 300, 1, 0.1).answers().stream()
+            .filter(one -> stays.test(one.position()))
+            .toList();
+    return compare(
+        before.translated(at -> stays.test(at) ? at : -1, index -> index),
+        new ModelAnswers(metric, after));
+  }
+
+  /** A model that is wrong on whole groups. */
+  private ModelAnswers drawn(ScoreMetric metric, int items, int groupSize, double wrong) {
+    double[] luck = random.doubles(items).toArray();
+    List<Answer> answers = new ArrayList<>();
+    for (int at = 0; at < items; at++) {
+      List<Double> label =
+          metric == ScoreMetric.F1 && at % 2 == 0 ? List.of(0.0, 2.0) : List.of(0.0);
+      double other = metric == ScoreMetric.ERROR ? 1 + random.nextDouble() : 1;
+      answers.add(
+          new Answer(
+              at, at / groupSize, label, luck[at / groupSize] < wrong ? List.of(other) : label));
+    }
+    return new ModelAnswers(metric, answers);
+  }
+
+  private static List<Improvement> trials(Supplier<Improvement> one) {
+    return Stream.generate(one).limit(TRIALS).toList();
+  }
+
+  private static ModelAnswers classes(int items, IntPredicate wrong) {
+    return new ModelAnswers(
+        ScoreMetric.ACCURACY,
+        IntStream.range(0, items)
+            .mapToObj(at -> new Answer(at, at, List.of(0.0), List.of(wrong.test(at) ? 1.0 : 0.0)))
+            .toList());
+  }
+
+  private static ModelAnswers all(ScoreMetric metric, List<Double> label, List<Double> answer) {
+    return new ModelAnswers(
+        metric, IntStream.range(0, 40).mapToObj(at -> new Answer(at, at, label, answer)).toList());
+  }
+
+  private static Improvement compare(ModelAnswers before, ModelAnswers after) {
+    return new PairedAnswers(before, after).improvement("run", List.of());
+  }
+}
