@@ -41,7 +41,7 @@ final class DatasetNamesLoader implements AutoCloseable {
 
   private void load(TrainyardClient client) {
     try {
-      DatasetNames loaded = DatasetNames.of(client.datasets().list().datasets());
+      DatasetNames loaded = DatasetNames.of(client.datasets().list());
       if (!Thread.currentThread().isInterrupted()) {
         names = loaded;
       }

@@ -1,9 +1,11 @@
 package io.trainyard.client;
 
+import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +60,7 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
       return NONE;
     }
     try {
-      return of(datasets.list(LIMIT).datasets());
+      return of(datasets.list(LIMIT));
     } catch (TrainyardException e) {
       return NONE;
     }
@@ -95,5 +97,13 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
 
   private static String shortened(String id) {
     return WHOLE_ID.matcher(id).matches() ? id.substring(0, SHORT_ID) : id;
+  }
+
+  /** With the earlier versions of the datasets, which have names such as {@code trash@1}. */
+  public static DatasetNames of(DatasetList list) {
+    DatasetNames listed = of(list.datasets());
+    Map<String, String> byId = new HashMap<>(listed.byId());
+    byId.putAll(list.earlierVersions());
+    return new DatasetNames(byId, listed.all());
   }
 }

@@ -6,7 +6,6 @@ import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
@@ -24,11 +23,11 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Requests about datasets and uploads. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class DatasetsClient {
@@ -138,11 +137,14 @@ public final class DatasetsClient {
    */
   public VersionAnswer addVersion(
       String base, VersionRequest changes, List<Path> files, TransferProgress progress) {
-    Multipart form =
-        new Multipart().text("changes", new String(Json.bytes(changes), StandardCharsets.UTF_8));
+    if (files.size() > VersionRequest.MAX_FILES) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, "One version can add at most 1,000 files. Add them in parts.");
+    }
+    Multipart form = new Multipart().json("changes", changes);
     try {
-      for (Path file : files) {
-        addFileOrFolder(form, "file", file);
+      for (int part = 0; part < files.size(); part++) {
+        addItems(form, files.get(part), part, changes);
       }
     } catch (FileNotFoundException e) {
       throw new TrainyardException(
@@ -151,6 +153,20 @@ public final class DatasetsClient {
     CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
     Call call = Call.of(Route.DATASET_VERSION_ADD, base).body(form.mediaType(), body);
     return calls.json(call.asRepeatable().within(UPLOADING), VersionAnswer.class);
+  }
+
+  /** A file in the folder of its class is known by both, as the files of the first version are. */
+  private static void addItems(Multipart form, Path file, int part, VersionRequest changes)
+      throws FileNotFoundException {
+    Path parent = file.toAbsolutePath().getParent();
+    String folder = parent == null ? "" : String.valueOf(parent.getFileName());
+    if (Files.isRegularFile(file)
+        && changes.additions().stream()
+            .anyMatch(one -> Objects.equals(one.part(), part) && folder.equals(one.label()))) {
+      form.file("file", file, folder + "/" + file.getFileName());
+    } else {
+      addFileOrFolder(form, "file", file);
+    }
   }
 
   /** Where the dataset's chunks are stored. */

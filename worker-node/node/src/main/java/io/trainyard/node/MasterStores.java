@@ -292,7 +292,10 @@ final class MasterStores {
       return dataset.id().equals(run.datasetId());
     }
     String requested = run.spec().dataset();
-    return dataset.hasName(requested) || dataset.id().startsWith(requested);
+    return dataset.hasName(requested)
+        || dataset.allNames().stream()
+            .anyMatch(name -> requested.equals(name + "@" + dataset.versionNumber()))
+        || dataset.id().startsWith(requested);
   }
 
   ModelService models() {

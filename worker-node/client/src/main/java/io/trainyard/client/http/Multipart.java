@@ -1,5 +1,6 @@
 package io.trainyard.client.http;
 
+import io.trainyard.contract.codec.Json;
 import java.io.FileNotFoundException;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -27,10 +28,19 @@ public final class Multipart {
     return this;
   }
 
+  /** Adds JSON as a file, because the server takes only short texts. */
+  public Multipart json(String name, Object value) {
+    return part(name, name + ".json", BodyPublishers.ofByteArray(Json.bytes(value)));
+  }
+
   public Multipart file(String name, Path file) throws FileNotFoundException {
+    return file(name, file, String.valueOf(file.getFileName()));
+  }
+
+  public Multipart file(String name, Path file, String fileName) throws FileNotFoundException {
     BodyPublisher content = BodyPublishers.ofFile(file);
     fileBytes += content.contentLength();
-    return part(name, String.valueOf(file.getFileName()), content);
+    return part(name, fileName, content);
   }
 
   /** Adds a folder as a zip archive, which is packed while it is sent. */

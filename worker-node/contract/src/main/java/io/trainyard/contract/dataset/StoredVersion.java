@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param nextSlot above the slots of all items that any version so far had
  * @param ids an item's position in version 1, or the next unused number when it was added
  * @param slots 0 for an item of version 1; else 1 more than its group's turn in the folds
- * @param confirmed 1 if a person gave or confirmed the label in some version
+ * @param confirmed 1 if a person corrected or confirmed the label in some version
  */
 public record StoredVersion(
     VersionInfo info,

@@ -98,6 +98,21 @@ public record RunSpec(
         predictsTags);
   }
 
+  /** A copy with another name for its dataset. */
+  public RunSpec withDataset(String ref) {
+    return new RunSpec(
+        model,
+        ref,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags);
+  }
+
   /** A copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
     return new RunSpec(

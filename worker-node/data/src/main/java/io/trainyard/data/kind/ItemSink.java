@@ -25,6 +25,9 @@ public interface ItemSink {
   /** Called once, before the first item. */
   void begin(List<String> columns, @Nullable LabelColumn label) throws IOException;
 
+  /** Called before a row of a table with the line on which it starts. */
+  default void atLine(long line) {}
+
   /** Prepares an item at once. It has an original cell for each column. */
   void add(String name, List<String> cells, PendingItem item) throws IOException;
 

@@ -82,6 +82,7 @@ final class TableItemPreparer implements ItemPreparer {
       for (var row = table.next(); row.isPresent(); row = table.next()) {
         var cells = row.get();
         number++;
+        sink.atLine(table.line());
         List<String> texts = List.copyOf(cells.values());
         sink.addIndependent(
             Long.toString(number), texts, memory(texts), () -> start(ofFile, cells));

@@ -142,6 +142,11 @@ public final class TableRows implements Closeable {
     return Optional.of(cells);
   }
 
+  /** The line on which the latest row starts. */
+  long line() {
+    return row.line();
+  }
+
   @Override
   public void close() throws IOException {
     try {

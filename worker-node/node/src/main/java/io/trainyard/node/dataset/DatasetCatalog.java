@@ -50,9 +50,9 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
   }
 
   /**
-   * Finds a dataset by its id, one of its names or a unique prefix of its id. Throws
-   * DATASET_NOT_FOUND, or CASSANDRA_UNAVAILABLE if the nodes that answer cannot know whether it
-   * exists.
+   * Finds a dataset by its id, one of its names, a name with the number of a version, or a unique
+   * prefix of its id. Throws DATASET_NOT_FOUND, or CASSANDRA_UNAVAILABLE if the nodes that answer
+   * cannot know whether it exists.
    */
   public DatasetView find(String ref) {
     Listing listing = table.list();
@@ -61,6 +61,12 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
       found = select(allWithQuorum(ref), ref);
     }
     return found.orElseThrow(() -> notFound(ref));
+  }
+
+  /** All versions of a dataset, the newest first. */
+  List<DatasetView> versions(DatasetView view) {
+    List<DatasetView> found = VersionChains.of(table.all()).named(view.name());
+    return found.isEmpty() ? List.of(view) : found;
   }
 
   private List<DatasetRow> allWithQuorum(String ref) {
@@ -77,7 +83,7 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
 
   private static Optional<DatasetView> select(List<DatasetRow> rows, String ref) {
     List<DatasetView> views = rows.stream().map(DatasetRow::view).toList();
-    return exact(views, ref).or(() -> byPrefix(views, ref));
+    return new VersionChains(views).find(ref).or(() -> byPrefix(views, ref));
   }
 
   /** Ids of all datasets and their chunks; throws if some may be missing. */
@@ -113,10 +119,6 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
           .log("The manifest of a dataset is lost");
       return false;
     }
-  }
-
-  private static Optional<DatasetView> exact(List<DatasetView> all, String ref) {
-    return all.stream().filter(view -> view.id().equals(ref) || view.hasName(ref)).findFirst();
   }
 
   private static Optional<DatasetView> byPrefix(List<DatasetView> all, String ref) {

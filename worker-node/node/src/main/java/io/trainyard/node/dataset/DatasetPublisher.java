@@ -54,22 +54,68 @@ final class DatasetPublisher {
    */
   synchronized PublishedDataset publish(
       String name, DatasetDetails details, PackedDataset packed, String sourceDigest) {
-    ByteBuffer json = ByteBuffer.wrap(Json.bytes(packed.manifest()));
-    String id = Checksums.sha256(json);
+    String id = idOf(packed);
     List<DatasetRow> all = table.all();
     Optional<DatasetRow> known = find(all, id);
-    checkName(all, id, name, sourceDigest);
-    BlobRecord manifest = blobs.put(BlobKind.MANIFEST, json, Map.of("name", name));
+    if (known.isPresent()
+        || !VersionChains.of(all)
+            .joinedBy(id, packed.manifest().version())
+            .equals(Optional.of(name))) {
+      checkName(all, id, name, sourceDigest);
+    }
+    BlobRecord manifest = putManifest(name, packed);
     if (known.isPresent()) {
       return new PublishedDataset(extend(known.get(), name, sourceDigest), true);
     }
+    return new PublishedDataset(putNew(manifest, name, details, packed, sourceDigest), false);
+  }
+
+  /**
+   * Publishes the version after a parent, or finds it if the same changes were published before.
+   *
+   * @throws TrainyardException VERSION_CONFLICT if the parent has another successor
+   */
+  synchronized DatasetView publishVersion(
+      DatasetView parent, DatasetDetails details, PackedDataset packed) {
+    VersionChains chains = VersionChains.of(table.allWithQuorum());
+    String id = idOf(packed);
+    Optional<DatasetView> known = chains.find(id);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    // It may have lost its first name meanwhile.
+    String name = chains.find(parent.id()).orElse(parent).name();
+    for (DatasetView other : chains.named(name)) {
+      if (other.versionNumber() > parent.versionNumber()) {
+        throw VersionErrors.outdated(parent, other);
+      }
+    }
+    return putNew(putManifest(name, packed), name, details, packed, id);
+  }
+
+  private static String idOf(PackedDataset packed) {
+    return Checksums.sha256(ByteBuffer.wrap(Json.bytes(packed.manifest())));
+  }
+
+  private BlobRecord putManifest(String name, PackedDataset packed) {
+    return blobs.put(
+        BlobKind.MANIFEST, ByteBuffer.wrap(Json.bytes(packed.manifest())), Map.of("name", name));
+  }
+
+  private DatasetView putNew(
+      BlobRecord manifest,
+      String name,
+      DatasetDetails details,
+      PackedDataset packed,
+      String sourceDigest) {
+    String id = manifest.id();
     boolean full = !manifest.underReplicated() && !packed.underReplicated();
     DatasetView view = view(id, name, details, packed, full);
     if (!table.put(new DatasetRow(view, Set.of(sourceDigest))) && full) {
       view = view(id, name, details, packed, false);
       table.put(new DatasetRow(view, Set.of(sourceDigest)));
     }
-    return new PublishedDataset(view, false);
+    return view;
   }
 
   /**
@@ -119,6 +165,10 @@ final class DatasetPublisher {
 
   /** Throws NAME_TAKEN if another dataset has the name. */
   static void checkName(List<DatasetRow> all, String id, String name, String sourceDigest) {
+    if (find(all, id).filter(row -> row.view().hasName(name)).isPresent()) {
+      // Its other versions have the name, too.
+      return;
+    }
     all.stream()
         .filter(row -> row.view().hasName(name) && !row.view().id().equals(id))
         .findFirst()

@@ -7,6 +7,8 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -30,10 +32,12 @@ import io.trainyard.node.dataset.StagingDirectories.StagingDirectory;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
+import io.trainyard.node.service.UploadedFile;
 import io.trainyard.node.store.BlobStore;
 import io.trainyard.node.store.Checksums;
 import io.trainyard.node.store.DatasetTable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +67,7 @@ public final class DatasetsService implements Datasets {
   private final StagedUploads uploads;
   private final ChunkCopyCounter chunkCopyCounter;
   private final BlobCache cache;
+  private final DatasetVersions versions;
   private final DatasetStoringProgress datasetStoringProgress = new DatasetStoringProgress();
 
   public DatasetsService(
@@ -94,6 +99,7 @@ public final class DatasetsService implements Datasets {
             uploadParser, stagingDirectories, publisher(), datasetStoringProgress, clock);
     this.chunkCopyCounter = new ChunkCopyCounter(blobs, cache);
     this.cache = cache;
+    this.versions = new DatasetVersions(catalog, blobs, cache, datasetPublisher, collector, disk);
   }
 
   @Override
@@ -164,9 +170,10 @@ public final class DatasetsService implements Datasets {
     if (known.isPresent()) {
       return known.get().name();
     }
-    return all.stream().anyMatch(view -> view.hasName(dataset.name()))
-        ? DatasetName.withIdPrefix(dataset.name(), dataset.id())
-        : dataset.name();
+    boolean taken = all.stream().anyMatch(view -> view.hasName(dataset.name()));
+    return new VersionChains(all)
+        .joinedBy(dataset.id(), dataset.manifest().version())
+        .orElse(taken ? DatasetName.withIdPrefix(dataset.name(), dataset.id()) : dataset.name());
   }
 
   private StoreAnswer ingest(String name, String digest, IngestSource source) {
@@ -215,7 +222,18 @@ public final class DatasetsService implements Datasets {
 
   @Override
   public DatasetList list() {
-    return new DatasetList(catalog.list(), datasetStoringProgress.all());
+    return new VersionChains(catalog.list()).listed(datasetStoringProgress.all());
+  }
+
+  @Override
+  public List<DatasetView> versions(String ref) {
+    return catalog.versions(catalog.find(ref));
+  }
+
+  @Override
+  public VersionAnswer addVersion(
+      String base, VersionRequest changes, List<UploadedFile> files, Path scratch) {
+    return versions.add(base, changes, files, scratch);
   }
 
   @Override
@@ -289,16 +307,20 @@ public final class DatasetsService implements Datasets {
 
   @Override
   public void remove(String ref) {
-    DatasetView view = catalog.find(ref);
-    List<String> users = usage.usersOf(view.id());
+    DatasetView found = catalog.find(ref);
+    List<DatasetView> all = found.name().equals(ref) ? catalog.versions(found) : List.of(found);
+    List<String> users =
+        all.stream().flatMap(view -> usage.usersOf(view.id()).stream()).distinct().toList();
     if (!users.isEmpty()) {
       throw TrainyardException.of(
           ErrorCode.IN_USE,
-          CodedReason.of(ReasonCode.DATASET_IN_USE, view.name()),
+          CodedReason.of(ReasonCode.DATASET_IN_USE, found.name()),
           String.join(", ", users));
     }
-    if (!view.hasName(ref) || !removeName(view.id(), ref)) {
-      removeData(view);
+    for (DatasetView view : all) {
+      if (!view.hasName(ref) || !removeName(view.id(), ref)) {
+        removeData(view);
+      }
     }
   }
 
@@ -309,6 +331,7 @@ public final class DatasetsService implements Datasets {
   private void removeData(DatasetView view) {
     collector.withRemovalLock(
         () -> {
+          new VersionChains(catalog.list()).checkRemovable(view);
           List<String> chunks = catalog.manifest(view.id()).blobs();
           // Deletes the row first, so that every dataset in the list is complete.
           table.remove(view.id());

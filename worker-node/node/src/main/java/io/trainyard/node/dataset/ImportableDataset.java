@@ -85,6 +85,10 @@ public record ImportableDataset(
     }
   }
 
+  public int versionNumber() {
+    return manifest.version() == null ? 1 : manifest.version().info().number();
+  }
+
   private static String warning(String text) {
     return text.length() <= MAX_WARNING_LENGTH ? Words.safe(text) : Words.printable(text);
   }

@@ -1,8 +1,12 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
+import io.trainyard.contract.dataset.StoredVersion;
+import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.data.item.CorruptChunkException;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
@@ -26,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores and checks what a dataset knows of its items beside the chunks: groups and origins. */
 final class ItemNotes {
+  /** A table by id then takes 80 MB. */
+  private static final int MAX_IDS = 20_000_000;
+
   private ItemNotes() {}
 
   /** Returns null if each item stands alone. */
@@ -48,15 +55,22 @@ final class ItemNotes {
     Arrangement arrangement = order.input().arrangement();
     List<StoredOrigins.Page> pages = new ArrayList<>();
     for (OriginFile file : arrangement.origins()) {
-      for (int number = 0; number < file.pages(); number++) {
-        OriginPage page = file.page(number);
-        pages.add(new StoredOrigins.Page(store(page.raw(), blobs), page.items()));
-      }
+      pages.addAll(storePages(file, blobs));
     }
     return pages.isEmpty()
         ? null
         : new StoredOrigins(
             arrangement.columns(), pages, store(order.numbers(Split.values()), blobs));
+  }
+
+  static List<StoredOrigins.Page> storePages(OriginFile file, Consumer<byte[]> blobs)
+      throws IOException {
+    List<StoredOrigins.Page> pages = new ArrayList<>();
+    for (int number = 0; number < file.pages(); number++) {
+      OriginPage page = file.page(number);
+      pages.add(new StoredOrigins.Page(store(page.raw(), blobs), page.items()));
+    }
+    return pages;
   }
 
   /** Throws CorruptChunkException if the blobs do not fit the manifest. */
@@ -83,6 +97,9 @@ final class ItemNotes {
   /** Reads each blob once; throws CorruptChunkException if one does not fit the manifest. */
   static void verify(DatasetManifest manifest, Function<String, byte[]> blobs) {
     ItemGroups unused = groups(manifest, blobs);
+    if (manifest.version() != null) {
+      verifyVersion(manifest, manifest.version(), new VersionItems(manifest, blobs));
+    }
     StoredOrigins origins = manifest.origins();
     if (origins == null) {
       return;
@@ -100,11 +117,40 @@ final class ItemNotes {
     }
   }
 
+  private static void verifyVersion(
+      DatasetManifest manifest, StoredVersion version, VersionItems items) {
+    FoldBasis basis = version.basis();
+    VersionChanges changes = version.info().changes();
+    long first = (long) basis.training() + basis.validation() + basis.test();
+    require(
+        version.info().number() >= 2
+            && version.info().number() < MAX_IDS
+            && Math.min(basis.training(), Math.min(basis.validation(), basis.test())) >= 0
+            && Math.max(first, manifest.items())
+                <= Math.min(SplitChoice.MAX_COMPARED, version.nextId())
+            && version.nextId() <= MAX_IDS
+            && version.nextSlot() >= 0
+            && version.nextSlot() <= version.nextId()
+            && version.classMap().stream()
+                .allMatch(index -> index >= -1 && index < manifest.classes()),
+        "the numbers of its version are impossible");
+    String texts = version.info().parent() + changes.classes() + changes.note();
+    require(Words.safe(texts).equals(texts), "its version has characters that cannot be printed");
+    for (int position = 0; position < manifest.items(); position++) {
+      int id = items.idAt(position);
+      require(
+          items.positionOf(id) == position && (items.slotAt(position) < 0) == (id < first),
+          "its items have wrong ids");
+    }
+    // Reading checks these lists.
+    var unused = List.of(items.confirmedAt(0), items.basisStrata(), items.basisGroups());
+  }
+
   private static int countDifferent(IntStream groups) {
     return groups.collect(BitSet::new, BitSet::set, BitSet::or).cardinality();
   }
 
-  private static List<String> store(IntStream numbers, Consumer<byte[]> blobs) {
+  static List<String> store(IntStream numbers, Consumer<byte[]> blobs) {
     List<String> ids = new ArrayList<>();
     IntPages.write(numbers, page -> ids.add(store(page, blobs)));
     return ids;

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.ClassNumbering;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class VersionItems {
         : list("slots", version.slots(), version.nextSlot() + 1L)[position] - 1;
   }
 
-  /** Whether a person gave or confirmed the label after version 1. */
+  /** Whether a person corrected or confirmed the label after version 1. */
   public boolean confirmedAt(int position) {
     return version != null && list("confirmed", version.confirmed(), 2)[position] == 1;
   }
@@ -82,13 +83,15 @@ public final class VersionItems {
     return version == null ? null : version.basis();
   }
 
-  /**
-   * By id, what the folds of version 1 were stratified by. Test items that its folds did not learn
-   * have 0. Only for a later version.
-   */
+  /** By id, what the folds of version 1 were stratified by. Only for a later version. */
   public int[] basisStrata() {
     FoldBasis basis = Objects.requireNonNull(basis());
-    return new IntPages(basis.strata(), basis.items(), Integer.MAX_VALUE, blobs).all();
+    return new IntPages(
+            basis.strata(),
+            basis.items(),
+            Math.max(basis.items(), ClassNumbering.MAX_CLASSES + 1),
+            blobs)
+        .all();
   }
 
   /** By id, the groups of version 1; empty if each item stood alone. Only for a later version. */

@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -11,6 +12,7 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,7 +103,9 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
 
   private void lookUpNow(String ref) {
     try {
-      remember(ref, new Answer.Ready(datasets.find(ref).id()));
+      DatasetView found = datasets.find(ref);
+      boolean several = found.version() != null && found.name().equals(ref);
+      remember(ref, new Answer.Ready(found.id(), several ? datasets.versions(ref) : List.of()));
     } catch (TrainyardException e) {
       if (isAbsent(e) && ref.equals(TaskRequest.DEFAULT_DATASET)) {
         storeMnist(ref);

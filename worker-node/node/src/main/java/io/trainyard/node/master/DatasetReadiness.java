@@ -1,6 +1,9 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.node.run.StateExplanation;
+import java.time.Instant;
+import java.util.List;
 
 /** Tells whether a dataset is available. Never blocks. */
 @FunctionalInterface
@@ -12,7 +15,20 @@ public interface DatasetReadiness {
   /** The state of a dataset. */
   sealed interface Answer {
     /** The dataset is stored. */
-    record Ready(String datasetId) implements Answer {}
+    record Ready(String datasetId, List<DatasetView> versions) implements Answer {
+      public Ready(String datasetId) {
+        this(datasetId, List.of());
+      }
+
+      /** A name means the version that was the newest when the run was submitted. */
+      String idAt(Instant submitted) {
+        return versions.stream()
+            .filter(view -> !view.storedAt().isAfter(submitted))
+            .findFirst()
+            .map(DatasetView::id)
+            .orElse(datasetId);
+      }
+    }
 
     /** The dataset is being looked up or stored. */
     record Pending(StateExplanation reason) implements Answer {}

@@ -38,7 +38,7 @@ public final class WaitReasons {
       return Optional.of(run.datasetId());
     }
     return datasets.lookUp(run.spec().dataset()) instanceof DatasetReadiness.Answer.Ready ready
-        ? Optional.of(ready.datasetId())
+        ? Optional.of(ready.idAt(run.submission().submittedAt()))
         : Optional.empty();
   }
 

@@ -7,8 +7,11 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.data.item.Split;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +34,15 @@ public interface Datasets {
 
   DatasetView find(String ref);
 
+  /** All versions of the dataset, the newest first. */
+  default List<DatasetView> versions(String ref) {
+    return List.of(find(ref));
+  }
+
+  /** Makes a new version. The caller deletes the files and the folder for temporary ones. */
+  VersionAnswer addVersion(
+      String base, VersionRequest changes, List<UploadedFile> files, Path scratch);
+
   /** The nodes and the cache that hold its chunks. */
   ChunkMap chunks(String ref);
 
@@ -43,7 +55,10 @@ public interface Datasets {
   /** The manifest of the dataset with this complete id. */
   DatasetManifest manifest(String id);
 
-  /** Removes the dataset; if {@code ref} is one of several names, removes only this name. */
+  /**
+   * Removes the dataset; if {@code ref} is one of several names, removes only this name. A name
+   * stands for all its versions.
+   */
   void remove(String ref);
 
   /** Loads all chunks of the dataset into Redis. */

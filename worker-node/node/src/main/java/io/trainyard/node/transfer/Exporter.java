@@ -139,6 +139,7 @@ public final class Exporter {
 
   private static boolean fitsOlderFormat(DatasetManifest manifest) {
     return manifest.labelFloats() == null
+        && manifest.version() == null
         && TagLabel.of(manifest.preparation()) == null
         && manifest.testDrawn() == null
         && DataKinds.of(manifest).fitsExportFormat2();

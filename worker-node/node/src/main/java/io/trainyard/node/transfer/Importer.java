@@ -65,6 +65,8 @@ public final class Importer {
       for (String id : export.index().datasets()) {
         datasets.add(readDataset(export, id));
       }
+      // A version joins its name only next to one that is there.
+      datasets.sort(Comparator.comparingInt(ImportableDataset::versionNumber));
       List<CheckedRun> runs = new ArrayList<>();
       Set<Encoder> encoders = EnumSet.noneOf(Encoder.class);
       for (String id : export.index().runs()) {

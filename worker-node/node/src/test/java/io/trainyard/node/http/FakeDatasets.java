@@ -8,6 +8,8 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
@@ -59,6 +61,20 @@ record FakeDatasets(FakeBackend backend) implements Datasets {
 
   private static String named(@Nullable UploadedFile file) {
     return file == null ? " -" : " " + file.name() + size(file.path());
+  }
+
+  @Override
+  public VersionAnswer addVersion(
+      String base, VersionRequest changes, List<UploadedFile> files, Path scratch) {
+    return backend.answer(
+        "addVersion "
+            + base
+            + " "
+            + changes
+            + " "
+            + files.stream().map(UploadedFile::name).toList(),
+        Route.DATASET_VERSION_ADD,
+        VersionAnswer.class);
   }
 
   @Override

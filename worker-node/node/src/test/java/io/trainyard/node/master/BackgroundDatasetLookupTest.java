@@ -10,6 +10,8 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.Storing.Step;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -20,6 +22,8 @@ import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
+import io.trainyard.node.service.UploadedFile;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -68,6 +72,12 @@ class BackgroundDatasetLookupTest {
 
     @Override
     public StoreAnswer add(DatasetUpload upload) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public VersionAnswer addVersion(
+        String base, VersionRequest changes, List<UploadedFile> files, Path scratch) {
       throw new UnsupportedOperationException();
     }
 

@@ -11,6 +11,8 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -18,6 +20,8 @@ import io.trainyard.data.item.Split;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
+import io.trainyard.node.service.UploadedFile;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -96,6 +100,12 @@ public final class InMemoryDatasets implements Datasets {
 
   @Override
   public StoreAnswer add(DatasetUpload upload) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public VersionAnswer addVersion(
+      String base, VersionRequest changes, List<UploadedFile> files, Path scratch) {
     throw new UnsupportedOperationException();
   }
 

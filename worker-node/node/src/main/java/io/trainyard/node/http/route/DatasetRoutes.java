@@ -1,6 +1,7 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
@@ -39,8 +40,10 @@ public final class DatasetRoutes {
             executors.healthChecks(),
             request -> datasets.chunks(ref(request)))
         .onExecutor(Route.DATASET_SAMPLES, executors.shortCalls(), this::samples)
-        .onExecutor(Route.DATASET_VERSIONS, executors.shortCalls(), request -> datasets.list())
-        .onExecutor(Route.DATASET_VERSION_ADD, executors.shortCalls(), request -> datasets.list())
+        .onExecutor(
+            Route.DATASET_VERSIONS,
+            executors.shortCalls(),
+            request -> new DatasetList(datasets.versions(ref(request)), List.of()))
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 

@@ -45,6 +45,7 @@ public final class FileUploadRoutes {
 
   public void addTo(RouteHandlers handlers) {
     handlers
+        .onEventLoop(Route.DATASET_VERSION_ADD, new VersionRoute(datasets, folders)::handle)
         .onEventLoop(
             Route.DATASET_ADD, routing -> receiveMultipart(Route.DATASET_ADD, routing, this::add))
         .onEventLoop(

@@ -1,0 +1,128 @@
+package io.trainyard.node.dataset;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.item.ItemContent;
+import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.node.store.Checksums;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The new items of a version. Their numbers and texts wait in a file. Used by one thread. */
+final class AddedItems implements Closeable {
+  static final int MAX_ITEMS = 100_000;
+
+  /**
+   * @param group the same for the windows of one recording or sound file
+   * @param start where its bytes are in the file
+   */
+  record Added(String label, ItemOrigin origin, String group, String hash, long start) {}
+
+  private final VersionPlan plan;
+  private final DatasetManifest manifest;
+  private final RandomAccessFile file;
+  private final TextSlots texts;
+  private final int itemBytes;
+  private final List<Added> items = new ArrayList<>();
+  private int copies;
+  private int copiesWithOtherLabel;
+
+  AddedItems(VersionPlan plan, Path scratch) throws IOException {
+    this.plan = plan;
+    this.manifest = plan.parent().manifest();
+    this.texts = TextSlots.of(manifest.preparation());
+    this.itemBytes = manifest.itemSize() * manifest.numberFormat().bytes() + texts.bytes();
+    this.file = new RandomAccessFile(scratch.resolve("added").toFile(), "rw");
+  }
+
+  void add(ItemContent content, String label, ItemOrigin origin, String group) throws IOException {
+    if (items.size() == MAX_ITEMS) {
+      throw VersionErrors.refused("One version can add at most 100,000 items. Add them in parts.");
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(itemBytes);
+    for (float number : content.numbers()) {
+      if (manifest.numberFormat() == NumberFormat.FLOAT) {
+        bytes.putFloat(number);
+      } else {
+        bytes.put((byte) Math.round(number * 255));
+      }
+    }
+    texts.write(content.texts(), bytes);
+    items.add(
+        new Added(label, origin, group, Checksums.sha256(bytes.flip()), file.getFilePointer()));
+    file.write(bytes.array());
+  }
+
+  /**
+   * Drops what the dataset has, so that a folder or table can be added again when it has grown.
+   * Equal rows with different labels are normal in a table, so they stay, unless a person has
+   * checked the label of the stored one.
+   */
+  void dropCopies() {
+    boolean rows =
+        manifest.preparation() instanceof TablePreparation table && !table.hasOnlyOneText();
+    Map<String, Set<String>> labels = new HashMap<>();
+    items.forEach(item -> labels.put(item.hash(), new HashSet<>()));
+    Set<String> settled = new HashSet<>();
+    for (int position = 0; !items.isEmpty() && position < plan.parent().count(); position++) {
+      String label = plan.label(position);
+      String hash = Checksums.sha256(plan.parent().content(position));
+      Set<String> known = labels.get(hash);
+      if (known != null && plan.keeps(position)) {
+        known.add(label);
+        if (plan.isConfirmed(position)) {
+          settled.add(hash);
+        }
+      }
+    }
+    List<Added> all = List.copyOf(items);
+    items.clear();
+    for (Added item : all) {
+      Set<String> known = Objects.requireNonNull(labels.get(item.hash()));
+      if (known.contains(item.label())) {
+        copies++;
+      } else if (settled.contains(item.hash()) || !(rows || known.isEmpty())) {
+        copiesWithOtherLabel++;
+      } else {
+        known.add(item.label());
+        items.add(item);
+      }
+    }
+  }
+
+  List<Added> all() {
+    return items;
+  }
+
+  int copies() {
+    return copies + copiesWithOtherLabel;
+  }
+
+  int copiesWithOtherLabel() {
+    return copiesWithOtherLabel;
+  }
+
+  void read(Added item, ByteBuffer into) throws IOException {
+    byte[] bytes = new byte[itemBytes];
+    file.seek(item.start());
+    file.readFully(bytes);
+    into.put(bytes);
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

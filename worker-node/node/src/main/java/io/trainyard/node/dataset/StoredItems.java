@@ -1,0 +1,146 @@
+package io.trainyard.node.dataset;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.StoredOrigins;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.ItemGroups;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.origin.ItemOrigin;
+import io.trainyard.data.origin.OriginPage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the items of a stored dataset by their position in its three splits. Keeps the labels that
+ * it has read, and the last few chunks. Blocking. Used by one thread.
+ */
+final class StoredItems {
+  private static final int HELD_CHUNKS = 3;
+
+  private final DatasetManifest manifest;
+  private final Function<String, byte[]> blobs;
+  private final VersionItems history;
+  private final ChunkCodec codec;
+  private final int labelBytes;
+  private final @Nullable String[] labels;
+  private final Map<String, Chunk> held = new LinkedHashMap<>(HELD_CHUNKS, 1, true);
+
+  StoredItems(DatasetManifest manifest, Function<String, byte[]> blobs) {
+    this.manifest = manifest;
+    this.blobs = blobs;
+    this.history = new VersionItems(manifest, blobs);
+    this.codec = CachedChunkSource.codecOf(manifest);
+    this.labelBytes = LabelCodec.of(manifest).bytes();
+    this.labels = new String[Math.toIntExact(manifest.items())];
+  }
+
+  @FunctionalInterface
+  interface OriginReceiver {
+    void add(int position, ItemOrigin origin) throws IOException;
+  }
+
+  DatasetManifest manifest() {
+    return manifest;
+  }
+
+  VersionItems history() {
+    return history;
+  }
+
+  int count() {
+    return labels.length;
+  }
+
+  IntStream positions(Split split) {
+    return IntStream.range(
+        history.position(split, 0),
+        history.position(split, SplitChunks.of(manifest, split).split().items()));
+  }
+
+  /** Such as training:17. */
+  String place(int position) {
+    Split split = splitOf(position);
+    return split.name().toLowerCase(Locale.ROOT) + ":" + (position - history.position(split, 0));
+  }
+
+  /** As {@link LabelTexts} has it. */
+  String label(int position) {
+    if (labels[position] == null) {
+      Chunk chunk = chunk(position);
+      int first = position - indexInChunk(position);
+      LabelTexts texts = new LabelTexts(manifest);
+      Map<String, String> shared = new HashMap<>();
+      for (int item = 0; item < chunk.items(); item++) {
+        labels[first + item] = shared.computeIfAbsent(texts.of(chunk, item), Function.identity());
+      }
+    }
+    return Objects.requireNonNull(labels[position]);
+  }
+
+  /** The bytes of an item's numbers and texts. */
+  ByteBuffer content(int position) {
+    int bytes = codec.fullChunkBytes() / codec.itemsPerChunk();
+    return ByteBuffer.wrap(
+        chunk(position).raw(), indexInChunk(position) * bytes + labelBytes, bytes - labelBytes);
+  }
+
+  ItemGroups groups() {
+    return ItemNotes.groups(manifest, blobs);
+  }
+
+  /** In the order in which the origins are stored. Does nothing if there are none. */
+  void forEachOrigin(OriginReceiver receiver) throws IOException {
+    StoredOrigins stored = manifest.origins();
+    if (stored == null) {
+      return;
+    }
+    int[] order = new IntPages(stored.order(), count(), blobs).all();
+    int[] positions = new int[order.length];
+    IntStream.range(0, order.length).forEach(position -> positions[order[position]] = position);
+    int number = 0;
+    for (StoredOrigins.Page one : stored.pages()) {
+      OriginPage page = new OriginPage(blobs.apply(one.blob()));
+      for (int index = 0; index < page.items(); index++) {
+        receiver.add(positions[number++], page.get(index));
+      }
+    }
+  }
+
+  private Split splitOf(int position) {
+    if (position < history.position(Split.VALIDATION, 0)) {
+      return Split.TRAINING;
+    }
+    return position < history.position(Split.TEST, 0) ? Split.VALIDATION : Split.TEST;
+  }
+
+  private int indexInChunk(int position) {
+    return (position - history.position(splitOf(position), 0)) % codec.itemsPerChunk();
+  }
+
+  private Chunk chunk(int position) {
+    Split split = splitOf(position);
+    List<String> ids =
+        List.of(manifest.training(), manifest.validation(), manifest.test())
+            .get(split.ordinal())
+            .chunks();
+    Chunk chunk =
+        held.computeIfAbsent(
+            ids.get((position - history.position(split, 0)) / codec.itemsPerChunk()),
+            id -> codec.unpack(blobs.apply(id)));
+    if (held.size() > HELD_CHUNKS) {
+      held.remove(held.keySet().iterator().next());
+    }
+    return chunk;
+  }
+}
