@@ -75,7 +75,8 @@ public final class InMemoryDatasets implements Datasets {
         numberLabel,
         null,
         null,
-        tagLabel);
+        tagLabel,
+        null);
   }
 
   @Override
