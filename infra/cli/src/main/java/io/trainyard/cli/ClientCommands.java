@@ -5,6 +5,7 @@ import io.trainyard.cli.dataset.DatasetCommand;
 import io.trainyard.cli.encoder.EncoderCommand;
 import io.trainyard.cli.model.ModelCommand;
 import io.trainyard.cli.predict.PredictCommand;
+import io.trainyard.cli.predict.ProposeCommand;
 import io.trainyard.cli.run.ArchiveCommand;
 import io.trainyard.cli.run.CancelCommand;
 import io.trainyard.cli.run.LogsCommand;
@@ -59,7 +60,8 @@ public final class ClientCommands {
         .addSubcommand(new ArchiveCommand(context))
         .addSubcommand(new RunRemoveCommand(context))
         .addSubcommand("dataset", DatasetCommand.with(context))
-        .addSubcommand("model", ModelCommand.with(context))
+        .addSubcommand(
+            "model", ModelCommand.with(context).addSubcommand(new ProposeCommand(context)))
         .addSubcommand("encoder", EncoderCommand.with(context))
         .addSubcommand(new PredictCommand(context))
         .addSubcommand(new ExportCommand(context))

@@ -7,6 +7,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.client.NewDataset;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
@@ -40,6 +41,12 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
       if (named || e.code() != ErrorCode.NAME_TAKEN) {
         throw e;
       }
+      context
+          .terminal()
+          .notice(
+              Words.safe(
+                  "The data differs from %s, and becomes the separate dataset %s. To correct or add items and learn whether that helps, use `trainyard dataset change %1$s`."
+                      .formatted(name(version), name(version + 1))));
       StagedUpload renamed =
           datasets.change(staged.id(), new UploadChange(name(version + 1), null));
       return uploader.publish(renamed.id(), leaveOutFaults);

@@ -17,6 +17,8 @@ public final class DatasetCommand extends CommandGroup {
         .addSubcommand(new MnistStoreCommand(context))
         .addSubcommand(new DatasetListCommand(context))
         .addSubcommand(new DatasetShowCommand(context))
+        .addSubcommand(new DatasetChangeCommand(context))
+        .addSubcommand(new DatasetVersionsCommand(context))
         .addSubcommand(new DatasetRemoveCommand(context));
   }
 }

@@ -32,7 +32,9 @@ public final class DatasetListCommand extends ClusterCommand {
       long items = dataset.trainingItems() + dataset.validationItems() + dataset.testItems();
       table.row(
           "%.12s".formatted(dataset.id()),
-          DatasetText.names(dataset) + (dataset.synthetic() ? " (synthetic)" : ""),
+          DatasetText.names(dataset)
+              + (dataset.version() == null ? "" : " (version " + dataset.versionNumber() + ")")
+              + (dataset.synthetic() ? " (synthetic)" : ""),
           QuantityFormat.count(items),
           dataset.numberLabel() == null
               ? dataset.classes() + (dataset.tagLabel() == null ? "" : " tags")

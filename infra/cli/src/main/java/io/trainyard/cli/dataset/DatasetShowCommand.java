@@ -38,6 +38,9 @@ public final class DatasetShowCommand extends ClusterCommand {
   private void page(DatasetView view) {
     line("dataset", view.id());
     line("name", DatasetText.names(view));
+    if (view.version() != null) {
+      line("version", view.versionNumber() + ": " + DatasetText.changes(view));
+    }
     line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
     line("stored", new TimeFormat(context.clock()).full(view.storedAt()));
     DatasetText.examples(view.kind(), view.items())

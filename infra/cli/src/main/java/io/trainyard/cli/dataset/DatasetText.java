@@ -6,10 +6,14 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.VersionChanges;
+import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats stored datasets for people. */
@@ -39,6 +43,29 @@ public final class DatasetText {
     return answer.synthetic()
         ? List.of(first, second, "These are SYNTHETIC digits, not MNIST.")
         : List.of(first, second);
+  }
+
+  /** Such as {@code 2 corrected, 10 added (more cats)}. */
+  static String changes(DatasetView dataset) {
+    VersionInfo version = dataset.version();
+    if (version == null) {
+      return "the first version";
+    }
+    VersionChanges changes = version.changes();
+    Stream<String> counts =
+        Stream.of(
+                Map.entry("corrected", changes.corrected()),
+                Map.entry("confirmed", changes.confirmed()),
+                Map.entry("left out", changes.leftOut()),
+                Map.entry("added", changes.added()),
+                Map.entry("skipped as present", changes.copies()))
+            .filter(count -> count.getValue() > 0)
+            .map(count -> QuantityFormat.count(count.getValue()) + " " + count.getKey());
+    Stream<String> renamed =
+        changes.classes().entrySet().stream()
+            .map(one -> one.getKey() + " is now " + one.getValue());
+    return Stream.concat(counts, renamed).collect(Collectors.joining(", "))
+        + (changes.note() == null ? "" : " (" + changes.note() + ")");
   }
 
   /** All names of a dataset, such as {@code iris, flowers}. */

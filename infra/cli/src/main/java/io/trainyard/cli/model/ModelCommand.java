@@ -16,6 +16,7 @@ public final class ModelCommand extends CommandGroup {
         .addSubcommand(new ModelLabelCommand(context))
         .addSubcommand(new ModelUnlabelCommand(context))
         .addSubcommand(new ModelThresholdCommand(context))
+        .addSubcommand(new ModelImprovementCommand(context))
         .addSubcommand(new ModelRemoveCommand(context));
   }
 }

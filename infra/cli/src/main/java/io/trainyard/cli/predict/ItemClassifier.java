@@ -17,7 +17,7 @@ import java.util.Map;
 /** Asks a model about single items, and about several pictures with one request. For one thread. */
 final class ItemClassifier {
   /** A person sees the first answers soon. */
-  private static final int PICTURES_PER_REQUEST = 100;
+  static final int PICTURES_PER_REQUEST = 100;
 
   private final ModelsClient models;
   private final String run;

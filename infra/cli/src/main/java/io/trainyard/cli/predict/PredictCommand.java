@@ -9,20 +9,14 @@ import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
-import io.trainyard.client.TextFiles;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.dataset.Preparation.FolderUse;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -143,44 +137,9 @@ public final class PredictCommand extends JsonLinesCommand {
     }
   }
 
-  private Optional<Preparation> preparation() {
-    TrainyardClient client = context.client();
-    return Optional.ofNullable(
-        client.models().inputs(ModelLookup.runId(client, model)).anyPreparation());
-  }
-
-  /** The model decides what a folder or a .txt file stands for, and is asked only about those. */
-  private List<FileToClassify> recognisedFiles() {
-    if (checked(() -> FileToClassify.mayHaveRecordings(files))
-        && folderUse(preparation()) == FolderUse.WHOLE) {
-      return checked(() -> FileToClassify.ofRecordings(files));
-    }
-    Optional<Preparation> preparation =
-        checked(() -> TextFiles.areAmong(files)) ? preparation() : Optional.empty();
-    if (folderUse(preparation) == FolderUse.NONE && files.stream().anyMatch(Files::isDirectory)) {
-      throw new UsageException("This model takes the rows of a table: give a table, not a folder.");
-    }
-    Optional<TextFiles> textFiles =
-        preparation.flatMap(Preparation::textFileTable).map(TextFiles::new);
-    return checked(
-        () -> textFiles.isPresent() ? textFiles.get().of(files) : FileToClassify.of(files));
-  }
-
-  private static FolderUse folderUse(Optional<Preparation> preparation) {
-    return preparation.map(Preparation::folderUse).orElse(FolderUse.ITEM_FILES);
-  }
-
-  private static <T> T checked(Supplier<T> lookAtFiles) {
-    try {
-      return lookAtFiles.get();
-    } catch (TrainyardException e) {
-      throw new UsageException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
   /** Checks everything that can be wrong before the first prediction. */
   private List<FileToClassify> checkedFiles() {
-    List<FileToClassify> given = recognisedFiles();
+    List<FileToClassify> given = new GivenFiles(context, model, files).recognise();
     if (output != null) {
       NewFileCheck.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);

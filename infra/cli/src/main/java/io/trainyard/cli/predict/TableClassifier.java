@@ -49,7 +49,7 @@ record TableClassifier(
     return withTemporaryFile(empty -> classify(empty, top, output));
   }
 
-  private static int withTemporaryFile(ToIntFunction<Path> work) {
+  static int withTemporaryFile(ToIntFunction<Path> work) {
     try {
       Path file = Files.createTempFile("trainyard-predictions", ".csv");
       try {

@@ -16,9 +16,11 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
@@ -108,7 +110,17 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   /** Not wrapped, so that it can be pasted. */
   private void command(Finding finding) {
-    finding.remedy().command(runId).ifPresent(command -> output.print(INDENT + INDENT + command));
+    Estimate estimate = assessment.estimate();
+    // A forecast has no versions.
+    boolean adds =
+        finding.remedy().action().equals(Remedy.ADD_DATA)
+            && estimate != null
+            && estimate.span() == null;
+    Optional<String> remedy =
+        adds
+            ? Optional.of("trainyard dataset change DATASET --add MORE_ITEMS")
+            : finding.remedy().command(runId);
+    remedy.ifPresent(command -> output.print(INDENT + INDENT + command));
   }
 
   private void details(Estimate estimate) {

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason why the run did not succeed; omitted if it succeeded
  * @param testErrors takes the place of {@code testAccuracy} if the label is a number
  * @param findings what holds the model back; omitted if nothing does
+ * @param improvement only after {@code clone --dataset}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -53,9 +55,10 @@ record FinishedRunJson(
     @Nullable String modelId,
     @Nullable RunError error,
     @Nullable NumberErrors testErrors,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
+    @Nullable Improvement improvement) {
 
-  static FinishedRunJson of(RunView run) {
+  static FinishedRunJson of(RunView run, @Nullable Improvement improvement) {
     RunResult result = run.result();
     NumberErrors errors = result == null ? null : result.testErrors();
     boolean succeeded = run.state() == RunState.SUCCEEDED && result != null;
@@ -72,7 +75,8 @@ record FinishedRunJson(
         result == null ? null : result.modelId(),
         succeeded ? null : errorOf(run),
         errors == null ? null : errors.withoutPoints(),
-        result == null ? List.of() : result.findings());
+        result == null ? List.of() : result.findings(),
+        improvement);
   }
 
   private static RunError errorOf(RunView run) {

@@ -10,10 +10,12 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Improvement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +33,17 @@ final class SubmitAndFollow {
 
   private final CommandContext context;
   private final FollowOptions options;
+  private final boolean compares;
 
   SubmitAndFollow(CommandContext context, FollowOptions options) {
+    this(context, options, /* compares= */ false);
+  }
+
+  /**
+   * @param compares whether to end with how the model compares with that of the run's parent
+   */
+  SubmitAndFollow(CommandContext context, FollowOptions options, boolean compares) {
+    this.compares = compares;
     this.context = context;
     this.options = options;
   }
@@ -122,8 +133,20 @@ final class SubmitAndFollow {
         view = view();
         ended = follow(client, view, announce(submitter.submit(client, preparation), view, notice));
       }
-      view.finished(ended);
+      view.finished(ended, improvement(client, ended));
       return ended.state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+  }
+
+  private @Nullable Improvement improvement(TrainyardClient client, RunView run) {
+    try {
+      return compares && run.state() == RunState.SUCCEEDED
+          ? client.models().improvement(run.runId(), null)
+          : null;
+    } catch (TrainyardException e) {
+      // The run has succeeded all the same.
+      context.terminal().notice(Words.safe("The models cannot be compared: " + e.getMessage()));
+      return null;
     }
   }
 

@@ -4,6 +4,7 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.cli.run.StreamEventJsonLines;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Improvement;
 import org.jspecify.annotations.Nullable;
 
 /** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
@@ -42,7 +43,7 @@ final class TrainingJsonView implements TrainingView {
   }
 
   @Override
-  public void finished(RunView run) {
-    commandOutput.printJson(FinishedRunJson.of(run));
+  public void finished(RunView run, @Nullable Improvement improvement) {
+    commandOutput.printJson(FinishedRunJson.of(run, improvement));
   }
 }

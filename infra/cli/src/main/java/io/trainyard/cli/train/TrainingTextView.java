@@ -22,6 +22,7 @@ import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.LogLine;
@@ -144,9 +145,13 @@ final class TrainingTextView implements TrainingView {
   }
 
   @Override
-  public void finished(RunView run) {
+  public void finished(RunView run, @Nullable Improvement improvement) {
     progress.clear();
     summary.print(run);
+    if (improvement != null) {
+      commandOutput.print("");
+      commandOutput.printWrapped(commandOutput.style().bold(Words.safe(improvement.sentence())), 0);
+    }
   }
 
   /** Whether the run is queued only until the master assigns it to a free worker. */

@@ -2,6 +2,8 @@ package io.trainyard.cli.train;
 
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Improvement;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a run from its submission to its end. For one thread. */
 interface TrainingView {
@@ -16,5 +18,5 @@ interface TrainingView {
   /** A run with an encoder, regularly until its first iteration, because no events come then. */
   void polled(RunView run);
 
-  void finished(RunView run);
+  void finished(RunView run, @Nullable Improvement improvement);
 }

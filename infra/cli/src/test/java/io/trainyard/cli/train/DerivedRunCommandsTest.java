@@ -3,10 +3,13 @@ package io.trainyard.cli.train;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunList;
 import java.io.IOException;
@@ -64,6 +67,28 @@ class DerivedRunCommandsTest {
             "Run r-2 SUCCEEDED.",
             "Expect about 98.7 % right (98.4 to 99.0). Always guessing gives 59 %.");
     assertThat(cluster.out()).doesNotContain("Starting the default local cluster");
+  }
+
+  @Test
+  void aCloneOnAnotherDatasetEndsWithWhetherItHelped() throws IOException {
+    cluster.on(
+        "/logs/stream",
+        exchange ->
+            CommandTestCluster.events(
+                exchange, "event: end\ndata: {\"runId\":\"r-2\",\"state\":\"SUCCEEDED\"}\n\n"));
+    assertThat(cluster.run("clone", "r-1", "--dataset", "photos@2")).isZero();
+    assertThat(cluster.err()).contains("The models cannot be compared");
+    JsonNode improvement = Json.tree(Golden.answer(Route.MODEL_IMPROVEMENT).orElseThrow());
+    cluster.on("/api/v1/models/r-2/improvement", improvement);
+
+    assertThat(cluster.run("clone", "r-1", "--dataset", "photos@2")).isZero();
+    assertThat(cluster.lines()).endsWith(improvement.get("sentence").asText());
+    assertThat(cluster.run("clone", "r-1", "--dataset", "photos@2", "--json")).isZero();
+    assertThat(cluster.lines())
+        .last()
+        .asString()
+        .contains("\"improvement\":{\"outcome\":\"better\"");
+    assertThat(asked).containsOnly("clone {\"dataset\":\"photos@2\"}");
   }
 
   @Test

@@ -123,7 +123,9 @@ class TrainFileTest {
 
     takenNames.set(1);
     assertThat(cluster.run("train", table, "--dataset", "mine", "--yes")).isEqualTo(1);
-    assertThat(cluster.err()).isEqualTo("The name is taken.\n");
+    assertThat(cluster.err())
+        .containsOnlyOnce("`trainyard dataset change iris`")
+        .endsWith("The name is taken.\n");
   }
 
   @Test

@@ -53,6 +53,12 @@ public final class Csv {
 
   /** Reads the cells of the next line, or returns empty at the end of the file. */
   public static Optional<List<String>> read(BufferedReader file) throws IOException {
+    return read(file, ',');
+  }
+
+  /** The same with another delimiter. A quotation mark within a cell without quotes is text. */
+  public static Optional<List<String>> read(BufferedReader file, char delimiter)
+      throws IOException {
     String line = file.readLine();
     if (line == null) {
       return Optional.empty();
@@ -70,7 +76,7 @@ public final class Csv {
         cell.append('\n');
         line = next;
         i = -1;
-      } else if (line.charAt(i) == QUOTE) {
+      } else if (line.charAt(i) == QUOTE && (quoted || cell.chars().allMatch(c -> c == ' '))) {
         boolean doubled = quoted && i + 1 < line.length() && line.charAt(i + 1) == QUOTE;
         if (doubled) {
           cell.append(QUOTE);
@@ -78,7 +84,7 @@ public final class Csv {
         } else {
           quoted = !quoted;
         }
-      } else if (line.charAt(i) == ',' && !quoted) {
+      } else if (line.charAt(i) == delimiter && !quoted) {
         cells.add(cell.toString());
         cell.setLength(0);
       } else {

@@ -1,0 +1,138 @@
+package io.trainyard.cli.dataset;
+
+import io.trainyard.cli.ClusterCommand;
+import io.trainyard.cli.CommandContext;
+import io.trainyard.cli.TransferProgressLine;
+import io.trainyard.cli.UsageException;
+import io.trainyard.client.DatasetsClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard dataset change}: makes a new version of a dataset. */
+@Command(name = "change", mixinStandardHelpOptions = true)
+public final class DatasetChangeCommand extends ClusterCommand {
+
+  private static final int SHOWN_CLASSES = 10;
+
+  @SuppressWarnings("NullAway.Init") // required: picocli sets it
+  @Parameters(paramLabel = "DATASET", descriptionKey = "version")
+  private String dataset;
+
+  @Option(names = "--corrections", paramLabel = "CSV")
+  private @Nullable Path corrections;
+
+  @Option(names = "--add", paramLabel = "FILE|FOLDER", arity = "1..*")
+  private List<Path> added = new ArrayList<>();
+
+  @Option(names = "--labels", paramLabel = "CSV")
+  private @Nullable Path labels;
+
+  @Option(names = "--rename", paramLabel = "OLD=NEW")
+  private Map<String, String> renamed = new LinkedHashMap<>();
+
+  @Option(names = "--note", paramLabel = "TEXT")
+  private @Nullable String note;
+
+  @Option(names = "--onto-newest")
+  private boolean ontoNewest;
+
+  public DatasetChangeCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() {
+    DatasetsClient datasets = context.client().datasets();
+    DatasetView base = datasets.find(dataset);
+    ChangeList changes = changes(base);
+    String newest = ontoNewest ? datasets.versions(base.id()).datasets().get(0).id() : base.id();
+    VersionRequest request = changes.request(newest.equals(base.id()) ? null : newest, note);
+    checkPlaces(base, request);
+    VersionAnswer answer = send(base, request, changes.files());
+    context.terminal().printSentences(json, answer, sentences(answer, changes));
+    return ExitCode.OK;
+  }
+
+  private ChangeList changes(DatasetView base) {
+    ChangeList changes = new ChangeList(base, renamed);
+    if (corrections != null) {
+      changes.correct(EditedTable.read(corrections));
+    }
+    if (labels != null) {
+      changes.addLabelled(EditedTable.read(labels), added);
+    }
+    try {
+      changes.addFiles(added);
+    } catch (TrainyardException e) {
+      throw new UsageException(e.problem().detail(), e);
+    }
+    return changes;
+  }
+
+  /** A table that was made for an earlier version would silently change other items. */
+  private void checkPlaces(DatasetView base, VersionRequest request) {
+    if (base.version() != null
+        && base.name().equals(dataset)
+        && request.corrections().stream().anyMatch(one -> one.index() != null)) {
+      throw new UsageException(
+          "An index belongs to one version. Name the version that the table was made for, such as %s."
+              .formatted(base.versionName()));
+    }
+  }
+
+  private VersionAnswer send(DatasetView base, VersionRequest request, List<Path> files) {
+    TransferProgressLine line =
+        new TransferProgressLine(
+            context.terminal(), !json, "Uploading", "The master stores the version ...");
+    try {
+      return context.client().datasets().addVersion(base.id(), request, files, line);
+    } catch (TrainyardException e) {
+      throw e.code() == ErrorCode.VERSION_CONFLICT ? withRemedy(e, base) : e;
+    } finally {
+      line.clear();
+    }
+  }
+
+  private TrainyardException withRemedy(TrainyardException conflict, DatasetView base) {
+    String remedy =
+        ontoNewest
+            ? "Take out the changes that conflict, and repeat the command."
+            : "To apply your changes on top, repeat the command for %s with --onto-newest."
+                .formatted(base.versionName());
+    return new TrainyardException(
+        conflict.code(),
+        "%s Nothing was stored. `trainyard dataset versions %s` shows what has changed. %s"
+            .formatted(conflict.problem().detail(), base.name(), remedy),
+        conflict);
+  }
+
+  private static List<String> sentences(VersionAnswer answer, ChangeList changes) {
+    DatasetView made = answer.dataset();
+    List<String> text = new ArrayList<>();
+    text.add(made.versionName() + " is stored: " + DatasetText.changes(made) + ".");
+    List<String> classes = changes.newClasses(made);
+    if (!classes.isEmpty()) {
+      text.add("New labels: " + Words.some(classes, SHOWN_CLASSES) + ".");
+    }
+    text.addAll(answer.notes());
+    text.add(
+        "`trainyard clone last --dataset "
+            + made.versionName()
+            + "` trains again and says whether it helped.");
+    return text.stream().map(Words::safe).toList();
+  }
+}
