@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 
-from . import frames, local, uploads
+from . import changes, frames, local, uploads
 from .errors import RunFailedError, TrainyardError
 from .model import Model
 from .rest import Json, Rest, camel_case, path
@@ -84,6 +84,34 @@ class Cluster:
         body["model"], body["run"] = self._request(data, settings)
         body["space"] = {camel_case(name): values for name, values in space.items()}
         return Search(self._rest, self._rest.create(path("searches"), body)["searchId"])
+
+    def change(
+        self,
+        dataset: str,
+        *,
+        corrections: uploads.Given | None = None,
+        add: changes.Added | None = None,
+        labels: uploads.Given | None = None,
+        rename: Mapping[Any, Any] | None = None,
+        note: str | None = None,
+        onto_newest: bool = False,
+    ) -> str:
+        """Makes a new version as `trainyard dataset change` does, and returns its name, `photos@2`.
+
+        `corrections` and `labels` are frames or CSV files. `add` is a frame with the label column,
+        or files and folders.
+        """
+        wanted = changes.Changes(self._rest, dataset, rename or {})
+        if corrections is not None:
+            wanted.correct(corrections)
+        if labels is not None:
+            wanted.add_labelled(labels)
+        return wanted.save(add, note, onto_newest)
+
+    def versions(self, dataset: str) -> pd.DataFrame:
+        """The versions of a dataset and what has changed, newest first."""
+        found = self._rest.get(path("datasets", dataset, "versions"))["datasets"]
+        return frames.of_records([{"version": {"number": 1}} | one for one in found])
 
     def run(self, name: str) -> Run:
         """The run with this id or name."""

@@ -1,6 +1,7 @@
 """Data frames as tables for the master, and its answers as data frames."""
 
 import csv
+import io
 import math
 import re
 from collections.abc import Iterable
@@ -55,7 +56,13 @@ def column_name(column: object) -> str:
     return ".".join(map(str, column)) if isinstance(column, tuple) else str(column)
 
 
-def write(frame: pd.DataFrame, file: Path) -> None:
+def as_csv(frame: pd.DataFrame) -> str:
+    text = io.StringIO()
+    write(frame, text)
+    return text.getvalue()
+
+
+def write(frame: pd.DataFrame, file: Path | io.StringIO) -> None:
     names = [column_name(column) for column in frame.columns]
     if len(set(names)) < len(names):
         raise TrainyardError("INVALID_REQUEST", "Each column of the frame needs its own name.")

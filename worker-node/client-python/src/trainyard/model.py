@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from . import frames, predictions
+from . import frames, predictions, proposals
 from .estimate import Estimate
 from .rest import Json, Rest, path
 
@@ -75,6 +75,33 @@ class Model:
         "|", and each has a column such as `probability_red`.
         """
         return predictions.predict(self._rest, self._route, frames.as_pandas(items), strict)
+
+    def propose(self, items: predictions.Items | frames.Convertible) -> pd.DataFrame:
+        """Proposes labels, the most doubtful first, for `Cluster.change`.
+
+        A frame or texts come back with the label column and `doubt`, for `add`. Files and folders
+        give the columns `file`, `item`, `label` and `doubt`, for `labels`.
+        """
+        return proposals.propose(self._rest, self._route, frames.as_pandas(items))
+
+    def train_again(self, dataset: str | None = None, *, progress: bool = True) -> "Model":
+        """Trains with the same settings on the newest version of the dataset, or on this one."""
+        from .run import Run  # which imports this module
+
+        model = self.details()
+        if dataset is None:
+            versions = self._rest.get(path("datasets", model["datasetId"], "versions"))
+            dataset = versions["datasets"][0]["id"]
+        run = self._rest.create(path("runs", model["runId"], "clone"), {"dataset": dataset})
+        return Run(self._rest, run["runId"]).wait(progress=progress)
+
+    def improvement(self, since: "Model | str | None" = None) -> Json:
+        """Whether this model is better than `since`, by default the one it was trained again from.
+
+        `sentence` says it in words, and `outcome` is better, worse, withinNoise or unknown.
+        """
+        earlier = since.name if isinstance(since, Model) else since
+        return self._rest.get(f"{self._route}/improvement", since=earlier)
 
     def label(self, label: str) -> None:
         """Gives the model a model label, such as "production", which any other model loses."""

@@ -16,10 +16,10 @@ from .rest import Json, Rest
 Items = pd.DataFrame | str | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
 _ROW = "trainyard-row"
-_FILES_IN_A_REQUEST = 100
+FILES_IN_A_REQUEST = 100
 _PARQUET = (".parquet", ".parq", ".pq")
-_PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
-_PICTURES |= {".heic", ".heif", ".hif", ".avif"}
+PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
+PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
 def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.DataFrame:
@@ -42,7 +42,7 @@ def predict(rest: Rest, route: str, items: Items | None, strict: bool) -> pd.Dat
         return pd.concat([asker.whole(path) for path in paths], ignore_index=True)
     if len(paths) == 1 and _has_parts(paths[0]):
         return asker.whole(paths[0])
-    if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in _PICTURES:
+    if len(paths) == 1 and not paths[0].is_dir() and paths[0].suffix.lower() not in PICTURES:
         return asker.table(paths[0])
     return asker.files([file for path in paths for file in _pictures(path)])
 
@@ -68,13 +68,13 @@ def _forecast(asker: "_Asker", history: Items | None, preparation: Json) -> pd.D
 
 def _has_parts(path: Path) -> bool:
     endings = {file.suffix.lower() for file in uploads.files_in(path)} if path.is_dir() else set()
-    return not endings.isdisjoint(_PARQUET) and endings.isdisjoint(_PICTURES)
+    return not endings.isdisjoint(_PARQUET) and endings.isdisjoint(PICTURES)
 
 
 def _pictures(path: Path) -> list[Path]:
     if not path.is_dir():
         return [path]
-    return [file for file in uploads.files_in(path) if file.suffix.lower() in _PICTURES]
+    return [file for file in uploads.files_in(path) if file.suffix.lower() in PICTURES]
 
 
 class _Asker:
@@ -115,8 +115,8 @@ class _Asker:
         if not files:
             raise TrainyardError("INVALID_REQUEST", "There is no picture to answer.")
         answers = []
-        for start in range(0, len(files), _FILES_IN_A_REQUEST):
-            some = files[start : start + _FILES_IN_A_REQUEST]
+        for start in range(0, len(files), FILES_IN_A_REQUEST):
+            some = files[start : start + FILES_IN_A_REQUEST]
             parts = [("pictures", (file.name, file.read_bytes())) for file in some]
             answers.append(self._answers(self._ask(files=parts)))
         return _beside(pd.DataFrame({"file": files}), pd.concat(answers, ignore_index=True))
@@ -145,12 +145,12 @@ class _Asker:
             joined = cells["prediction"].str.replace(r"^'(?=[-+=@])", "", regex=True)
             typed["prediction"] = joined.where(typed["probability"].notna())
         elif not is_number:
-            typed["prediction"] = _as_classes(cells["prediction"], self._classes)
+            typed["prediction"] = as_classes(cells["prediction"], self._classes)
         typed["unfamiliar"] = cells["unfamiliar"].map({"yes": True, "no": False}).astype("boolean")
         return cells.assign(**typed)
 
 
-def _as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
+def as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
     """Numbers and truth values get their type back, so that they compare with the label."""
     values: list[Any] = classes
     for parse in (int, float, {"True": True, "False": False}.__getitem__):

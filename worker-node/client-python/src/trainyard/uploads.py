@@ -45,6 +45,8 @@ def add(rest: Rest, given: Given, name: str | None, options: Json) -> str:
             if error.code == "NAME_TAKEN":
                 rest.send("DELETE", route)
             raise
+    sentence = f"The data differs from {newest}, and becomes the separate dataset {following}."
+    warnings.warn(f"{sentence} To correct or add items, use `change`.", stacklevel=4)
     renamed = rest.send("PATCH", route, json={"name": following}).json()
     return _publish(rest, path("uploads", renamed["id"]))
 
@@ -126,6 +128,13 @@ def as_file(data: Data, scratch: Path, index_levels: Iterable[object]) -> Path:
         for member in files_in(file):
             archive.write(member, member.relative_to(file))
     return scratch.with_suffix(".zip")
+
+
+def as_part(file: Path) -> tuple[str, bytes]:
+    """The name and content of a file, or of a folder as a zip file."""
+    with tempfile.TemporaryDirectory() as scratch:
+        packed = as_file(file, Path(scratch) / file.resolve().name, ())
+        return packed.name, packed.read_bytes()
 
 
 def _part(file: Path) -> str:
