@@ -138,16 +138,20 @@ class Changes:
         return _name(answer["dataset"])
 
     def _send(self, route: str, body: str, onto_newest: bool) -> Json:
-        parts: list[Any] = [("changes", (None, body))]
-        parts += [("file", uploads.as_part(file)) for file in self._parts]
+        parts: list[Any] = [("changes", ("changes.json", body))]
+        labels = {(one["part"], one["label"]) for one in self._additions}
+        for file, part in self._parts.items():
+            name, content = uploads.as_part(file)
+            # A file in the folder of its class is known by both, as in the first version.
+            folder = f"{file.parent.name}/" if (part, file.parent.name) in labels else ""
+            parts.append(("file", (folder + name, content)))
         try:
             answer: Json = self._rest.send("POST", route, files=parts).json()
         except TrainyardError as error:
             if error.code != "VERSION_CONFLICT" or onto_newest:
                 raise
-            remedy = f'repeat the call for "{_name(self._base)}" with onto_newest=True.'
-            sentence = f"{error.detail} Nothing was stored. To apply your changes on top, {remedy}"
-            raise TrainyardError(error.code, sentence) from error
+            remedy = f'For that, repeat the call for "{_name(self._base)}" with onto_newest=True.'
+            raise TrainyardError(error.code, f"{error.detail} {remedy}") from error
         return answer
 
 

@@ -60,12 +60,12 @@ def _answers(
     for start in range(0, len(single), predictions.FILES_IN_A_REQUEST):
         some = single[start : start + predictions.FILES_IN_A_REQUEST]
         parts = [("pictures", uploads.as_part(file)) for file in some]
-        answers = _ask(rest, route, parts, invert="no", fit="whole")
+        answers = _ask(rest, route, parts)
         yield from ((file, "", answer) for file, answer in zip(some, answers, strict=True))
 
 
-def _ask(rest: Rest, route: str, files: Any, **query: str) -> list[Json]:
-    answer = rest.send("POST", f"{route}/predictions", params={"top": 2, **query}, files=files)
+def _ask(rest: Rest, route: str, files: Any) -> list[Json]:
+    answer = rest.send("POST", f"{route}/predictions", params={"top": 2}, files=files)
     answers: list[Json] = answer.json()["predictions"]
     return answers
 

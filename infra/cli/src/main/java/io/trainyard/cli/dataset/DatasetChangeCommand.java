@@ -110,13 +110,12 @@ public final class DatasetChangeCommand extends ClusterCommand {
   private TrainyardException withRemedy(TrainyardException conflict, DatasetView base) {
     String remedy =
         ontoNewest
-            ? "Take out the changes that conflict, and repeat the command."
-            : "To apply your changes on top, repeat the command for %s with --onto-newest."
-                .formatted(base.versionName());
+            ? ""
+            : " For that, repeat the command for " + base.versionName() + " with --onto-newest.";
     return new TrainyardException(
         conflict.code(),
-        "%s Nothing was stored. `trainyard dataset versions %s` shows what has changed. %s"
-            .formatted(conflict.problem().detail(), base.name(), remedy),
+        "%s%s `trainyard dataset versions %s` shows what has changed."
+            .formatted(conflict.problem().detail(), remedy, base.name()),
         conflict);
   }
 

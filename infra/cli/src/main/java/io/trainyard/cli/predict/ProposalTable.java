@@ -58,9 +58,8 @@ final class ProposalTable {
     int step = ItemClassifier.PICTURES_PER_REQUEST;
     for (int start = 0; start < files.size(); start += step) {
       List<Path> some = files.subList(start, Math.min(files.size(), start + step));
-      // As the pictures of a dataset are converted.
       PredictionList answers =
-          models.predictPictures(run, some, Invert.NO, Fit.WHOLE, Proposals.TOP);
+          models.predictPictures(run, some, Invert.AUTO, Fit.AUTO, Proposals.TOP);
       for (int i = 0; i < some.size(); i++) {
         add(new Line(some.get(i), "", answers.predictions().get(i), Map.of()));
       }

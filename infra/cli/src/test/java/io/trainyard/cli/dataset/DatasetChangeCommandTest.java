@@ -130,7 +130,7 @@ class DatasetChangeCommandTest {
   void aConflictSaysHowToGoOn() {
     conflict = true;
     assertThat(cluster.run("dataset", "change", "digits", "--rename", "a=b")).isEqualTo(1);
-    assertThat(cluster.err()).contains("Nothing was stored.", "for digits@2 with --onto-newest");
+    assertThat(cluster.err()).contains("There is a newer one.", "for digits@2 with --onto-newest");
 
     conflict = false;
     assertThat(
