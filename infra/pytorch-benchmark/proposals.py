@@ -99,7 +99,9 @@ def main() -> None:
     options = parser.parse_args()
     for data in options.data:
         features, labels = load(data)
-        print(f"{data.name}: {len(labels)} items, {len(set(labels))} classes; labels {list(COUNTS)}")
+        print(
+            f"{data.name}: {len(labels)} items, {len(set(labels))} classes; labels {list(COUNTS)}"
+        )
         means = {
             name: np.mean([curve(features, labels, doubt, s) for s in range(options.seeds)], axis=0)
             for name, doubt in ORDERS.items()
