@@ -84,7 +84,7 @@ class DatasetChangeCommandTest {
             "[{'file':'cat/1.jpg','action':'label','label':'true'},{'file':'3.jpg','action':'leaveOut'}]",
             "'classes':{'a':'b'}",
             "[{'part':0,'label':'owl'},{'part':1,'label':'cat'}]}")
-        .containsSubsequence("filename='5.jpg'", "filename='4.jpg'");
+        .containsSubsequence("filename='5.jpg'", "filename='cat/4.jpg'");
     assertThat(cluster.out())
         .contains(
             "digits@2 is stored: 1 corrected, 1 confirmed, 1 left out, 1 added (Checked",
