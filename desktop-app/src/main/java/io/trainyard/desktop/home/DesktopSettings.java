@@ -85,9 +85,9 @@ public record DesktopSettings(
     return new DesktopSettings(format, window, theme, language, clusters, cluster, other, views);
   }
 
-  DesktopSettings withView(String name, JsonNode view) {
+  DesktopSettings withView(String name, @Nullable JsonNode view) {
     Map<String, JsonNode> more = new HashMap<>(views);
-    more.put(name, view);
+    more.compute(name, (same, old) -> view);
     return new DesktopSettings(
         format, window, theme, language, clusters, cluster, chartsPerSecond, more);
   }

@@ -140,6 +140,15 @@ public final class DesktopSettingsStore {
     }
   }
 
+  /** Removes what {@link #remember} has stored. */
+  public void forget(String name) {
+    change(now -> now.withView(name, null));
+  }
+
+  public Path file() {
+    return file;
+  }
+
   /** Starts one write at a time; {@link #onSaved} writes again if settings changed meanwhile. */
   private void write() {
     if (writing || !writable) {

@@ -1,11 +1,14 @@
 package io.trainyard.desktop.kind;
 
 import io.trainyard.client.DatasetsClient;
+import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,5 +50,20 @@ public interface KindView {
   /** Whether an encoder with this input can read the items of the dataset. */
   default boolean suits(Encoder.Input input, DatasetView dataset) {
     return false;
+  }
+
+  /** Whether a file that is added has rows or recordings, and is not one item. */
+  default boolean isTable(Path file, DatasetView dataset) {
+    return false;
+  }
+
+  /**
+   * Draws a file that is one item; empty if the window cannot. Blocks.
+   *
+   * @param model has learned the dataset
+   */
+  default Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
+      throws IOException {
+    return Optional.empty();
   }
 }

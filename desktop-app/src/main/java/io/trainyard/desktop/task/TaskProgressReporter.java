@@ -13,6 +13,11 @@ public interface TaskProgressReporter {
    */
   void report(double share, String message);
 
+  /** Reports an upload. How long the answer then takes is unknown. */
+  default void reportBytes(long sent, long total) {
+    report(sent < total ? (double) sent / total : UNKNOWN, "");
+  }
+
   /** Whether the task was cancelled. The work should then end soon. */
   boolean isCancelled();
 }

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page;
 
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.home.DesktopSettingsStore;
@@ -7,6 +9,8 @@ import io.trainyard.desktop.live.FeedListener;
 import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.live.LiveFeeds;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.shell.UserNotifications.Notification;
 import io.trainyard.desktop.task.ManualTaskExecutor;
@@ -14,6 +18,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -50,6 +55,12 @@ public final class FakeWindow implements LiveFeeds, UserNotifications, Navigatio
         this,
         this,
         Clock.systemUTC());
+  }
+
+  /** For a view that asks no cluster. */
+  public DatasetChanges withoutDataset(Path folder) {
+    ClientConfig nobody = ClientConfig.of(List.of(URI.create("http://127.0.0.1:1")), "token");
+    return new DatasetChanges(context(new FakeConnection(new TrainyardClient(nobody)), folder));
   }
 
   public ManualTaskExecutor tasks() {

@@ -6,9 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.acceptance.RealWeights;
 import io.trainyard.acceptance.TestCluster;
 import io.trainyard.contract.encoder.Encoder;
-import java.awt.Color;
-import java.awt.Graphics2D;
-import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +29,7 @@ class WayThroughIT {
   @TempDir Path folder;
 
   private final Random random = new Random(1);
+  private final ToyPhotos photos = new ToyPhotos();
   private ControlCenterRobot window;
 
   @BeforeEach
@@ -49,13 +46,13 @@ class WayThroughIT {
   void fromAFolderOfPhotos() throws IOException {
     RealWeights.assume(CLUSTER, Encoder.DINOV2_SMALL);
     for (int i = 0; i < 15; i++) {
-      photo(folder.resolve("toys/ball/" + i + ".png"), /* round= */ true);
-      photo(folder.resolve("toys/brick/" + i + ".png"), /* round= */ false);
+      photos.write(folder.resolve("toys/ball/" + i + ".png"), /* round= */ true);
+      photos.write(folder.resolve("toys/brick/" + i + ".png"), /* round= */ false);
     }
 
     window.drop(".top-bar", folder.resolve("toys"));
     trainAndTry("One of 2 classes: ball, brick.", "15 items");
-    window.drop("#try-pane", photo(folder.resolve("new.png"), /* round= */ false));
+    window.drop("#try-pane", photos.write(folder.resolve("new.png"), /* round= */ false));
 
     awaitAnswer(answer -> assertThat(answer).endsWith("brick"));
   }
@@ -120,20 +117,5 @@ class WayThroughIT {
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() -> check.accept(window.textOf("#try-pane .answer")));
     assertThat(window.clicks()).isLessThanOrEqualTo(MOST_CLICKS);
-  }
-
-  private Path photo(Path file, boolean round) throws IOException {
-    BufferedImage image = new BufferedImage(128, 128, BufferedImage.TYPE_INT_RGB);
-    Graphics2D pen = image.createGraphics();
-    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.3f, 0.9f));
-    pen.fillRect(0, 0, 128, 128);
-    pen.setColor(Color.getHSBColor(random.nextFloat(), 0.9f, 0.5f));
-    int corner = round ? 128 : 0;
-    int side = 50 + random.nextInt(30);
-    pen.fillRoundRect(8 + random.nextInt(32), 8 + random.nextInt(32), side, side, corner, corner);
-    pen.dispose();
-    Files.createDirectories(file.getParent());
-    ImageIO.write(image, "png", file.toFile());
-    return file;
   }
 }

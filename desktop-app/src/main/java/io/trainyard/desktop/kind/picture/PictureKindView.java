@@ -1,17 +1,21 @@
 package io.trainyard.desktop.kind.picture;
 
+import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Pictures, which are shown as they are stored. */
 public final class PictureKindView implements KindView {
+  private static final double PREVIEW_SIDE = 256;
 
   /** Width × height; a shape begins with the rows. */
   @Override
@@ -24,7 +28,14 @@ public final class PictureKindView implements KindView {
 
   @Override
   public Optional<ItemDrawing> drawing(ItemSample item) {
-    return item.png() == null ? Optional.empty() : Optional.of(new PictureDrawing(item));
+    return item.png() == null ? Optional.empty() : Optional.of(PictureDrawing.of(item));
+  }
+
+  @Override
+  public Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
+      throws IOException {
+    return PicturePreview.of(file, PREVIEW_SIDE)
+        .map(image -> new PictureDrawing(() -> image, "", String.valueOf(file.getFileName())));
   }
 
   @Override

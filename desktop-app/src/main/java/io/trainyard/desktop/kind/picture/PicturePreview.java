@@ -2,11 +2,14 @@ package io.trainyard.desktop.kind.picture;
 
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.internal.converter.HeifFile;
+import io.trainyard.contract.model.PictureUse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
@@ -18,6 +21,13 @@ public final class PicturePreview {
   private static final int TAG_BYTES = 12;
 
   private PicturePreview() {}
+
+  /** Like {@link #of(byte[], double)}, and also empty for a file that is too large. */
+  public static Optional<Image> of(Path file, double side) throws IOException {
+    return Files.size(file) > PictureUse.MAX_STORED_FILE_BYTES
+        ? Optional.empty()
+        : of(Files.readAllBytes(file), side);
+  }
 
   /** Empty if this computer cannot show the file; the master may still read it. */
   public static Optional<Image> of(byte[] file, double side) throws IOException {

@@ -1,12 +1,17 @@
 package io.trainyard.desktop.kind.sound;
 
+import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,5 +39,15 @@ public final class SoundKindView implements KindView {
   @Override
   public boolean suits(Encoder.Input input, DatasetView dataset) {
     return input == Encoder.Input.SOUNDS;
+  }
+
+  @Override
+  public Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
+      throws IOException {
+    if (model.isEmpty() || Files.size(file) > PictureUse.MAX_STORED_FILE_BYTES) {
+      return Optional.empty();
+    }
+    String wav = models.clip(model.get(), Files.readAllBytes(file)).wav();
+    return Optional.of(new SoundDrawing(wav, String.valueOf(file.getFileName())));
   }
 }

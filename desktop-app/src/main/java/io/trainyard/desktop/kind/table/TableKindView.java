@@ -6,7 +6,9 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +38,11 @@ public final class TableKindView implements KindView {
   @Override
   public boolean suits(Encoder.Input input, DatasetView dataset) {
     return input == Encoder.Input.TEXTS && !dataset.textColumns().isEmpty();
+  }
+
+  @Override
+  public boolean isTable(Path file, DatasetView dataset) {
+    boolean oneText = dataset.textColumns().size() == 1 && dataset.itemShape().equals(List.of(1));
+    return !(oneText && file.toString().toLowerCase(Locale.ROOT).endsWith(".txt"));
   }
 }

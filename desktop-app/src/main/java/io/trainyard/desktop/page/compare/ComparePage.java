@@ -12,13 +12,17 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.SelectedRunsPage;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.change.ImprovementLine;
 import io.trainyard.desktop.page.run.ChartFactory;
 import io.trainyard.desktop.page.run.ChartPreferences;
 import io.trainyard.desktop.page.run.ComparisonCharts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.collections.ListChangeListener;
@@ -52,6 +56,7 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
   private final ComparisonCharts curves;
   private final FlowPane runChips = new FlowPane();
   private final Label hint = new Label();
+  private final ImprovementLine improvement;
   private final CompareTable table;
   private final ScrollPane tableScroll;
   private final VBox page = new VBox();
@@ -67,6 +72,7 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
         new ChartPreferences(context.preferences(), "compare.view", chartSettings);
     this.curves = ComparisonCharts.of(factory, texts.get("compare.empty"));
     this.table = new CompareTable(texts, context.activeTheme());
+    this.improvement = new ImprovementLine(context);
     this.tableScroll = new ScrollPane(table);
     build();
     bind();
@@ -89,7 +95,7 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
     charts.setPrefHeight(440);
     charts.setMinHeight(200);
     VBox.setVgrow(charts, Priority.ALWAYS);
-    VBox figures = new VBox(hint, tableScroll);
+    VBox figures = new VBox(hint, improvement, tableScroll);
     figures.getStyleClass().add("run-card");
     figures.setPrefHeight(330);
     figures.setMinHeight(130);
@@ -149,6 +155,7 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
   }
 
   private void showComparison(@Nullable Comparison comparison) {
+    showImprovement();
     hint.setVisible(comparison == null);
     hint.setManaged(comparison == null);
     tableScroll.setVisible(comparison != null);
@@ -158,6 +165,21 @@ public final class ComparePage extends TitledPage implements SelectedRunsPage {
       hint.setText(texts.get(one ? "compare.addOne" : "compare.loading"));
     } else {
       table.show(comparison, viewModel.runs(), context.connection().snapshot().get());
+    }
+  }
+
+  /** The scores of two versions of a dataset rest on different items. */
+  private void showImprovement() {
+    List<RunView> ended =
+        viewModel.runs().stream()
+            .flatMap(run -> context.connection().snapshot().get().run(run.runId()).stream())
+            .filter(run -> run.result() != null)
+            .sorted(Comparator.comparing(RunView::submittedAt))
+            .toList();
+    if (ended.size() == 2 && !Objects.equals(ended.get(0).datasetId(), ended.get(1).datasetId())) {
+      improvement.show(ended.get(1).runId(), Optional.of(ended.get(0).runId()));
+    } else {
+      improvement.clear();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.KeyboardFocus;
@@ -8,10 +9,15 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.change.ChangeBar;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.NewItemsCard;
+import io.trainyard.desktop.page.change.VersionsCard;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Insets;
@@ -30,6 +36,7 @@ public final class DatasetsPage extends TitledPage {
   /** Between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
 
+  private static final double NEW_ITEMS_HEIGHT = 340;
   private static final Duration REFRESH_INTERVAL = Duration.seconds(3);
 
   private final PageContext context;
@@ -48,6 +55,9 @@ public final class DatasetsPage extends TitledPage {
   private final DatasetDetailsCard details;
   private final DropInvitation invitation;
   private final TrainBar trainBar;
+  private final DatasetChanges changes;
+  private final NewItemsCard newItems;
+  private final VersionsCard versions;
   private final Timeline refreshTimer = new Timeline();
 
   public DatasetsPage(PageContext context) {
@@ -68,6 +78,9 @@ public final class DatasetsPage extends TitledPage {
     this.details = new DatasetDetailsCard(viewModel, datasetTexts);
     this.invitation = new DropInvitation(context);
     this.trainBar = new TrainBar(context, previewViewModel);
+    this.changes = new DatasetChanges(context);
+    this.newItems = new NewItemsCard(changes);
+    this.versions = new VersionsCard(changes);
     DataChooser chooser = new DataChooser(context);
     this.actions =
         List.of(
@@ -86,7 +99,11 @@ public final class DatasetsPage extends TitledPage {
     cards.setPadding(new Insets(0, SCROLL_BAR_GAP, 0, 0));
     VBox.setMargin(scroll, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    VBox right = new VBox(12, scroll, trainBar);
+    VBox right = new VBox(12, scroll, new ChangeBar(changes, node), trainBar);
+    newItems.setMinHeight(NEW_ITEMS_HEIGHT);
+    newItems.setPrefHeight(NEW_ITEMS_HEIGHT);
+    newItems.setActive(true);
+    newItems.takeDropsOn(cards, () -> scroll.setVvalue(0));
     HBox.setHgrow(right, Priority.ALWAYS);
     right.setPrefWidth(600);
     right.setMinWidth(0);
@@ -110,6 +127,7 @@ public final class DatasetsPage extends TitledPage {
               }
               showSelected();
             });
+    changes.draft().addListener((o, before, now) -> showSelected());
     viewModel.loaded().addListener((o, before, now) -> showSelected());
     viewModel.samples().addListener((o, before, now) -> showSelected());
     viewModel
@@ -129,7 +147,13 @@ public final class DatasetsPage extends TitledPage {
 
   private void showSelected() {
     DatasetEntry entry = viewModel.selected().get().orElse(null);
+    String id = entry instanceof DatasetEntry.Stored stored ? stored.view().id() : "";
+    changes.open(id, newestModelOf(id));
     trainBar.show(entry);
+    if (changes.draft().get().changesAnything()) {
+      // It would train without the changes.
+      trainBar.setVisible(false);
+    }
     List<Node> shown = entry == null ? List.of(invitation) : cardsOf(entry);
     invitation.setVisible(viewModel.loaded().get() && viewModel.entries().get().isEmpty());
     if (!cards.getChildren().equals(shown)) {
@@ -145,9 +169,18 @@ public final class DatasetsPage extends TitledPage {
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
       showItems(dataset);
-      return List.of(items, details.node());
+      return changes.draft().get().hasNewItems()
+          ? List.of(newItems, items, versions, details.node())
+          : List.of(items, versions, details.node());
     }
     return List.of(details.node());
+  }
+
+  private Optional<String> newestModelOf(String datasetId) {
+    return context.connection().snapshot().get().runs().stream()
+        .filter(run -> run.result() != null && datasetId.equals(run.datasetId()))
+        .map(RunView::runId)
+        .findFirst();
   }
 
   private void showItems(DatasetEntry.Stored dataset) {
@@ -215,6 +248,7 @@ public final class DatasetsPage extends TitledPage {
 
   @Override
   public void close() {
+    changes.close();
     refreshTimer.stop();
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -122,11 +121,8 @@ final class AnsweredTableCard {
       throws IOException {
     Path answers = Files.createTempFile("trainyard-answers", ".csv");
     answers.toFile().deleteOnExit();
-    TransferProgress sent =
-        (bytes, total) ->
-            progress.report(
-                bytes < total ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
-    return AnsweredTable.read(answers, api.predictFile(model.runId(), file, answers, sent));
+    return AnsweredTable.read(
+        answers, api.predictFile(model.runId(), file, answers, progress::reportBytes));
   }
 
   private static Answers withDrawing(AnsweredTable table, ModelDetails details, Path file)

@@ -2,13 +2,12 @@ package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
+import io.trainyard.desktop.kind.FileBatches;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * Use it on the JavaFX thread.
  */
 final class ClassifiedPicturesViewModel {
-  /** Small enough that answers arrive steadily. */
-  private static final int BATCH = 40;
-
   private final ModelApi api;
   private final TaskRunner tasks;
   private final Translations texts;
@@ -126,20 +123,19 @@ final class ClassifiedPicturesViewModel {
   }
 
   private int classify(String runId, List<Path> files, TaskProgressReporter reporter) {
-    for (int from = 0; from < files.size() && !reporter.isCancelled(); from += BATCH) {
-      List<Path> batch = files.subList(from, Math.min(files.size(), from + BATCH));
-      List<ClassifiedPicture> answers = classify(runId, batch);
-      double share = (double) (from + batch.size()) / files.size();
-      reporter.report(share, "");
-      tasks.ui().execute(() -> add(answers, share, reporter));
-    }
+    new FileBatches(batch -> api.predictAll(runId, batch), texts)
+        .answer(
+            files,
+            reporter,
+            (answers, share) -> tasks.ui().execute(() -> add(answers, share, reporter)));
     return files.size();
   }
 
-  private void add(List<ClassifiedPicture> answers, double share, TaskProgressReporter reporter) {
+  private void add(Map<Path, ItemPrediction> answers, double share, TaskProgressReporter reporter) {
     if (!reporter.isCancelled()) {
       List<ClassifiedPicture> all = new ArrayList<>(pictures);
-      answers.forEach(answer -> all.add(withShortError(answer)));
+      answers.forEach(
+          (file, answer) -> all.add(withShortError(ClassifiedPicture.of(file, answer))));
       all.sort(ClassifiedPicture.LEAST_CERTAIN_FIRST);
       pictures.setAll(all);
       progress.set(share);
@@ -155,26 +151,5 @@ final class ClassifiedPicturesViewModel {
     }
     error.set(answer.file().getFileName() + " " + new ImportNoteTexts(texts).of(note.get()) + ".");
     return ClassifiedPicture.unanswered(answer.file(), texts.get("models.noConverter"));
-  }
-
-  /** If a whole request is refused, asks about each file alone to find the one to blame. */
-  private List<ClassifiedPicture> classify(String runId, List<Path> batch) {
-    try {
-      List<ItemPrediction> answers = api.predictAll(runId, batch);
-      List<ClassifiedPicture> classified = new ArrayList<>();
-      for (int i = 0; i < batch.size(); i++) {
-        classified.add(ClassifiedPicture.of(batch.get(i), answers.get(i)));
-      }
-      return classified;
-    } catch (TrainyardException e) {
-      // Only these can be the fault of a single file.
-      if (e.code() != ErrorCode.INVALID_REQUEST && e.code() != ErrorCode.BODY_TOO_LARGE) {
-        throw e;
-      } else if (batch.size() == 1) {
-        String error = FailureMessage.happened(texts, e.problem());
-        return List.of(ClassifiedPicture.unanswered(batch.get(0), error));
-      }
-      return batch.stream().flatMap(file -> classify(runId, List.of(file)).stream()).toList();
-    }
   }
 }

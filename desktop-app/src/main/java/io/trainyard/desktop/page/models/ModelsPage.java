@@ -8,9 +8,12 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
 import io.trainyard.desktop.page.TitledPage;
+import io.trainyard.desktop.page.change.ChangeBar;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
@@ -42,6 +45,7 @@ public final class ModelsPage extends TitledPage {
   private final DisabledReason download;
   private final MenuButton actions = new MenuButton();
   private final ModelCommands commands;
+  private final DatasetChanges changes;
   private final TryPane trying;
   private final ModelsTable table;
   private final VBox page;
@@ -60,7 +64,8 @@ public final class ModelsPage extends TitledPage {
     this.texts = context.texts();
     this.viewModel = new ModelsViewModel(api, context.tasks(), context.notifications()::failed);
     this.commands = new ModelCommands(context, viewModel, this::window);
-    this.trying = new TryPane(context, api, viewModel.tried(), viewModel::toggle);
+    this.changes = new DatasetChanges(context);
+    this.trying = new TryPane(changes, api, viewModel.tried(), viewModel::toggle);
     this.table = new ModelsTable(viewModel, texts, context.clock());
     this.save = new SaveModelMenu(context, api, chooser -> chooser.showSaveDialog(window()));
     this.download = new DisabledReason(save);
@@ -86,7 +91,8 @@ public final class ModelsPage extends TitledPage {
         .textProperty()
         .bind(Bindings.createStringBinding(this::note, viewModel.listError(), viewModel.rows()));
     VBox.setVgrow(all, Priority.ALWAYS);
-    VBox built = new VBox(trying, all);
+    VBox built = new VBox();
+    built.getChildren().addAll(trying, new ChangeBar(changes, built), all);
     built.getStyleClass().addAll("page", "models-page");
     built.getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
     return built;
@@ -102,9 +108,9 @@ public final class ModelsPage extends TitledPage {
 
   private void bind() {
     trying.takeDropsOn(page);
-    viewModel.tried().models().addListener((Observable models) -> updateDownload());
+    viewModel.tried().models().addListener((Observable models) -> selectionChanged());
     viewModel.rows().addListener((Observable rows) -> updateSummary());
-    viewModel.rows().addListener((Observable rows) -> updateDownload());
+    viewModel.rows().addListener((Observable rows) -> selectionChanged());
     viewModel.loaded().addListener((o, before, now) -> updateSummary());
     table.setRowFactory(of -> row());
     actions.setText(texts.get("models.actions"));
@@ -122,12 +128,14 @@ public final class ModelsPage extends TitledPage {
                 clusterChanged(now);
               }
             });
-    updateDownload();
+    selectionChanged();
     updateSummary();
   }
 
-  private void updateDownload() {
-    viewModel.onlySelected().filter(row -> !row.learning()).ifPresent(save::offer);
+  private void selectionChanged() {
+    Optional<ModelRow> only = viewModel.onlySelected().filter(row -> !row.learning());
+    changes.open(only.map(ModelRow::datasetId).orElse(""), only.map(ModelRow::runId));
+    only.ifPresent(save::offer);
     download.show(
         viewModel
             .onlySelected()
@@ -226,5 +234,6 @@ public final class ModelsPage extends TitledPage {
   @Override
   public void close() {
     trying.close();
+    changes.close();
   }
 }

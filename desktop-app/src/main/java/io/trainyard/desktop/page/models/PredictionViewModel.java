@@ -54,6 +54,10 @@ final class PredictionViewModel {
     return similar.found();
   }
 
+  Optional<ModelQuestion> question() {
+    return Optional.ofNullable(question);
+  }
+
   /** Whether similar training pictures follow the answer to the question. */
   boolean findsSimilar() {
     return question instanceof ModelQuestion.Picture

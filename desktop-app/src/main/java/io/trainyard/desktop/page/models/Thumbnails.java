@@ -1,11 +1,8 @@
 package io.trainyard.desktop.page.models;
 
-import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.kind.picture.PicturePreview;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -65,7 +62,7 @@ public final class Thumbnails {
       loading++;
       tasks
           .start(
-              BackgroundTask.unlisted(file.toString(), progress -> load(file))
+              BackgroundTask.unlisted(file.toString(), progress -> PicturePreview.of(file, SIZE))
                   .onSuccess((Optional<Image> loaded) -> loaded.ifPresent(image::set))
                   .onFailure(
                       failure -> LOG.atDebug().setCause(failure).log("A thumbnail cannot be made")))
@@ -75,11 +72,5 @@ public final class Thumbnails {
                 loadNext();
               });
     }
-  }
-
-  private static Optional<Image> load(Path file) throws IOException {
-    return Files.size(file) > PictureUse.MAX_STORED_FILE_BYTES
-        ? Optional.empty()
-        : PicturePreview.of(Files.readAllBytes(file), SIZE);
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.io.File;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * file. The page Models shows several models in it side by side. Use it on the JavaFX thread.
  */
 public final class TryPane extends HBox implements AutoCloseable {
+  private final DatasetChanges changes;
   private final PageContext context;
   private final Translations texts;
   private final TriedModels tried;
@@ -42,12 +44,12 @@ public final class TryPane extends HBox implements AutoCloseable {
   private boolean filesWait;
 
   /** Creates the pane without a model. */
-  public TryPane(PageContext context) {
-    this(context, ModelApi.of(context.connection()::client));
+  public TryPane(DatasetChanges changes) {
+    this(changes, ModelApi.of(changes.context().connection()::client));
   }
 
-  TryPane(PageContext context, ModelApi api) {
-    this(context, api, new TriedModels(api, context.tasks()), runId -> {});
+  TryPane(DatasetChanges changes, ModelApi api) {
+    this(changes, api, new TriedModels(api, changes.context().tasks()), runId -> {});
   }
 
   /**
@@ -55,9 +57,10 @@ public final class TryPane extends HBox implements AutoCloseable {
    *
    * @param remove receives the run whose card the user closes
    */
-  TryPane(PageContext context, ModelApi api, TriedModels tried, Consumer<String> remove) {
+  TryPane(DatasetChanges changes, ModelApi api, TriedModels tried, Consumer<String> remove) {
     super(16);
-    this.context = context;
+    this.changes = changes;
+    this.context = changes.context();
     this.texts = context.texts();
     this.tried = tried;
     this.remove = remove;
@@ -179,6 +182,9 @@ public final class TryPane extends HBox implements AutoCloseable {
     for (PredictionViewModel model : tried.models()) {
       Runnable close = tried.models().size() > 1 ? () -> remove.accept(model.runId()) : null;
       PredictionCard card = new PredictionCard(model, cards.getChildren().size(), texts, close);
+      if (tried.models().size() == 1) {
+        card.getChildren().add(new AddTriedItem(changes, model));
+      }
       setHgrow(card, Priority.ALWAYS);
       cards.getChildren().add(card);
       model.state().removeListener(fieldMarker);

@@ -2,8 +2,11 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import java.util.List;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -17,6 +20,7 @@ import javafx.scene.layout.VBox;
 final class AssessedItemsView extends VBox {
   private final Label explanation = LabelFactory.wrapped("", "caption");
   private final HBox head = LabelFactory.line(12, explanation, LabelFactory.spacer());
+  private final StringProperty sentence = new SimpleStringProperty("");
   private final AssessedPictures pictures;
   private final AssessedRows rows;
 
@@ -26,17 +30,30 @@ final class AssessedItemsView extends VBox {
    * @param name for screen readers
    * @param tools stand beside the sentence
    */
-  AssessedItemsView(Translations texts, String name, Node... tools) {
+  AssessedItemsView(DatasetChanges changes, String name, Node... tools) {
     super(8);
-    this.pictures = new AssessedPictures(texts);
-    this.rows = new AssessedRows(texts, name);
+    this.pictures = new AssessedPictures(changes);
+    this.rows = new AssessedRows(changes, name);
     head.getChildren().addAll(tools);
+    String keys = " " + changes.context().texts().get("change.keys");
+    explanation
+        .textProperty()
+        .bind(
+            Bindings.createStringBinding(
+                () ->
+                    sentence.get()
+                        + (changes.versions().get().isPresent() && getChildren().size() > 1
+                            ? keys
+                            : ""),
+                sentence,
+                changes.versions(),
+                getChildren()));
     setVgrow(pictures, Priority.ALWAYS);
     setVgrow(rows, Priority.ALWAYS);
   }
 
-  void show(String sentence, List<AssessedItem> items) {
-    explanation.setText(sentence);
+  void show(String text, List<AssessedItem> items) {
+    sentence.set(text);
     boolean drawn = AssessedPictures.areDrawn(items);
     pictures.show(drawn ? items : List.of());
     rows.show(drawn ? List.of() : items);

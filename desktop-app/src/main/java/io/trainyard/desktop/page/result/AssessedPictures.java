@@ -3,13 +3,15 @@ package io.trainyard.desktop.page.result;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.Review;
+import io.trainyard.desktop.page.change.ReviewTiles;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -21,10 +23,12 @@ final class AssessedPictures extends ScrollPane {
   private final Translations texts;
   private final AssessedItemTexts words;
   private final PictureTiles tiles;
-  private final FlowPane pane = new FlowPane(8, 16);
+  private final DatasetChanges changes;
+  private final ReviewTiles pane = new ReviewTiles();
 
-  AssessedPictures(Translations texts) {
-    this.texts = texts;
+  AssessedPictures(DatasetChanges changes) {
+    this.changes = changes;
+    this.texts = changes.context().texts();
     this.words = new AssessedItemTexts(texts);
     this.tiles = new PictureTiles(texts);
     setContent(pane);
@@ -34,7 +38,13 @@ final class AssessedPictures extends ScrollPane {
   }
 
   void show(List<AssessedItem> items) {
-    pane.getChildren().setAll(items.stream().map(this::tile).toList());
+    fill(pane, items);
+  }
+
+  void fill(ReviewTiles target, List<AssessedItem> items) {
+    target.getChildren().clear();
+    items.forEach(
+        item -> target.add(Review.of(changes, item), words.place(item.place()), tile(item)));
   }
 
   static boolean areDrawn(List<AssessedItem> items) {
@@ -42,7 +52,7 @@ final class AssessedPictures extends ScrollPane {
         items.stream().map(item -> item.place().item()).filter(Objects::nonNull).toList());
   }
 
-  Node tile(AssessedItem item) {
+  private Node tile(AssessedItem item) {
     VBox facts =
         new VBox(
             1,

@@ -12,6 +12,7 @@ import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
@@ -51,20 +52,22 @@ final class AssessmentCard {
     CONFUSION
   }
 
-  AssessmentCard(ResultViewModel viewModel, PageContext context) {
+  AssessmentCard(ResultViewModel viewModel, DatasetChanges changes) {
+    PageContext context = changes.context();
     this.viewModel = viewModel;
     this.texts = context.texts();
     this.forecast = new ForecastView(context);
     this.errors = new NumberErrorsView(texts, context.activeTheme());
-    this.classes = new ClassFiguresView(texts);
-    this.mistakes = new RankedItemsView(viewModel, texts, "mistakes");
+    this.classes = new ClassFiguresView(changes);
+    this.mistakes = new RankedItemsView(viewModel, changes, "mistakes");
     this.columns = new ImportanceView(texts);
-    this.doubtful = new RankedItemsView(viewModel, texts, "doubtful");
+    this.doubtful = new RankedItemsView(viewModel, changes, "doubtful");
     this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
-    this.confusion = new ConfusionView(context);
+    this.confusion = new ConfusionView(changes);
     for (Tab tab : Tab.values()) {
-      String title = texts.get("result.tab." + tab.name().toLowerCase(Locale.ROOT));
-      tabs.put(tab, choice.add(title, () -> card.body(content(tab))));
+      String word = tab.name().toLowerCase(Locale.ROOT);
+      tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));
+      button(tab).setId("result-" + word);
     }
   }
 

@@ -6,6 +6,7 @@ import javafx.geometry.HPos;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.GridPane;
@@ -36,7 +37,7 @@ final class BarList extends ScrollPane {
     grid.getChildren().clear();
   }
 
-  void add(Label name, Node... cells) {
+  void add(Labeled name, Node... cells) {
     name.setMaxWidth(NAME_WIDTH);
     name.setTooltip(new Tooltip(name.getText()));
     int row = grid.getRowCount();

@@ -7,6 +7,9 @@ import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.page.change.ClassMenu;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.ReviewTiles;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
@@ -14,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +29,16 @@ final class ClassFiguresView {
   private static final int MAX_SAMPLES = 10;
   private static final int MAX_MISTAKES = 3;
 
+  private final DatasetChanges changes;
   private final Translations texts;
   private final BarList list = new BarList();
   private boolean tags;
+  private Runnable showAgain = () -> {};
 
-  ClassFiguresView(Translations texts) {
-    this.texts = texts;
+  ClassFiguresView(DatasetChanges changes) {
+    this.changes = changes;
+    this.texts = changes.context().texts();
+    changes.versions().addListener((o, before, now) -> showAgain.run());
   }
 
   Node node() {
@@ -41,6 +47,7 @@ final class ClassFiguresView {
 
   void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
+    showAgain = () -> show(assessment, samples, ofTags);
     list.begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
     list.add(
         heading(tags ? "tag" : "class"),
@@ -83,10 +90,10 @@ final class ClassFiguresView {
   private void addMistakes(List<AssessedItem> mistakes) {
     List<AssessedItem> worst = mistakes.stream().limit(MAX_MISTAKES).toList();
     if (AssessedPictures.areDrawn(worst)) {
-      AssessedPictures pictures = new AssessedPictures(texts);
-      Node[] tiles = worst.stream().map(pictures::tile).toArray(Node[]::new);
+      ReviewTiles tiles = new ReviewTiles();
+      new AssessedPictures(changes).fill(tiles, worst);
       list.addAcross(LabelFactory.strong(texts.get("result.tab.mistakes")), 0);
-      list.addAcross(new FlowPane(8, 16, tiles), 0);
+      list.addAcross(tiles, 0);
     }
   }
 
@@ -96,7 +103,9 @@ final class ClassFiguresView {
 
   private void add(ClassFigures one) {
     list.add(
-        LabelFactory.of(one.name(), "medium"),
+        changes.versions().get().isPresent()
+            ? new ClassMenu(changes, one.name())
+            : LabelFactory.of(one.name(), "medium"),
         BarList.bar(Objects.requireNonNullElse(one.recall(), 0.0)),
         percent(one.recall()),
         BarList.bar(Objects.requireNonNullElse(one.precision(), 0.0)),

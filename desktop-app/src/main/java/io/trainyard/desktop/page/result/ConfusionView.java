@@ -9,6 +9,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
@@ -41,12 +42,12 @@ final class ConfusionView extends HBox {
   private List<ConfusionCell> cells = List.of();
   private int requests;
 
-  ConfusionView(PageContext context) {
+  ConfusionView(DatasetChanges changes) {
     super(24);
-    this.context = context;
+    this.context = changes.context();
     this.texts = context.texts();
     this.matrix = new ConfusionMatrixView(texts, this::loadItems);
-    this.items = new AssessedItemsView(texts, texts.get("run.confusion"));
+    this.items = new AssessedItemsView(changes, texts.get("run.confusion"));
     for (Region part : List.of(matrix, items)) {
       part.setPrefWidth(PART_WIDTH);
       setHgrow(part, Priority.ALWAYS);

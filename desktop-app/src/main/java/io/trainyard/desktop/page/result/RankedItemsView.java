@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.result;
 
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -18,14 +19,14 @@ final class RankedItemsView {
    *
    * @param key of the sentence that explains the list
    */
-  RankedItemsView(ResultViewModel viewModel, Translations texts, String key) {
-    this.texts = texts;
+  RankedItemsView(ResultViewModel viewModel, DatasetChanges changes, String key) {
+    this.texts = changes.context().texts();
     this.key = key;
     this.more = Buttons.of(texts.get("result.more"), viewModel::loadMoreItems);
     more.getStyleClass().add("small");
     more.disableProperty().bind(viewModel.busy());
     more.managedProperty().bind(more.visibleProperty());
-    this.items = new AssessedItemsView(texts, texts.get("result.tab." + key), more);
+    this.items = new AssessedItemsView(changes, texts.get("result.tab." + key), more);
   }
 
   Node node() {

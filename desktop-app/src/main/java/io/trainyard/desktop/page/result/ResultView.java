@@ -5,7 +5,10 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.ImprovementLine;
 import java.util.Objects;
+import java.util.Optional;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +21,25 @@ public final class ResultView extends VBox {
   private static final double MIN_EVIDENCE_HEIGHT = 200;
 
   private final PageContext context;
+  private final Runnable addItems;
   private final ResultViewModel viewModel;
+  private final ImprovementLine improvement;
   private final VerdictCard verdict;
   private final AssessmentCard evidence;
   private @Nullable RunView run;
 
-  public ResultView(PageContext context) {
-    this.context = context;
+  /**
+   * Creates the view.
+   *
+   * @param addItems opens the place where the user adds items
+   */
+  public ResultView(DatasetChanges changes, Runnable addItems) {
+    this.context = changes.context();
+    this.addItems = addItems;
     this.viewModel = new ResultViewModel(context);
-    this.verdict = new VerdictCard(context.texts(), this::apply);
-    this.evidence = new AssessmentCard(viewModel, context);
+    this.improvement = new ImprovementLine(context);
+    this.verdict = new VerdictCard(context.texts(), improvement, this::apply);
+    this.evidence = new AssessmentCard(viewModel, changes);
     evidence.node().setMinHeight(MIN_EVIDENCE_HEIGHT);
     evidence.node().setPrefHeight(MIN_EVIDENCE_HEIGHT);
     setVgrow(evidence.node(), Priority.ALWAYS);
@@ -49,6 +61,7 @@ public final class ResultView extends VBox {
     verdict.show(Objects.requireNonNull(next.result()));
     evidence.showLoading();
     viewModel.show(next);
+    improvement.show(next.runId(), Optional.empty());
   }
 
   private void showAssessment(boolean first, Assessment assessment) {
@@ -68,8 +81,9 @@ public final class ResultView extends VBox {
   private void apply(Remedy remedy) {
     if (remedy.action().equals(Remedy.INSPECT)) {
       evidence.openMistakes();
-    } else if (remedy.action().equals(Remedy.ADD_DATA)
-        || remedy.action().equals(Remedy.LEAVE_OUT)) {
+    } else if (remedy.action().equals(Remedy.ADD_DATA)) {
+      addItems.run();
+    } else if (remedy.action().equals(Remedy.LEAVE_OUT)) {
       context.navigation().open(PageName.DATASETS);
     } else if (!viewModel.busy().get()) {
       viewModel.train(remedy);

@@ -28,6 +28,7 @@ final class VerdictCard extends VBox {
   private final Translations texts;
   private final EstimateTexts words;
   private final Consumer<Remedy> apply;
+  private final Node improvement;
   private VBox statement = new VBox();
 
   /**
@@ -35,7 +36,8 @@ final class VerdictCard extends VBox {
    *
    * @param apply does what a finding proposes
    */
-  VerdictCard(Translations texts, Consumer<Remedy> apply) {
+  VerdictCard(Translations texts, Node improvement, Consumer<Remedy> apply) {
+    this.improvement = improvement;
     this.texts = texts;
     this.words = new EstimateTexts(texts);
     this.apply = apply;
@@ -53,7 +55,7 @@ final class VerdictCard extends VBox {
         estimate == null
             ? new VBox(LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium"))
             : verdict(estimate);
-    getChildren().add(statement);
+    getChildren().addAll(statement, improvement);
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())
         .forEach(finding -> getChildren().add(line(finding)));

@@ -5,10 +5,15 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.PageName;
+import io.trainyard.desktop.page.change.ChangeBar;
+import io.trainyard.desktop.page.change.DatasetChanges;
+import io.trainyard.desktop.page.change.NewItemsCard;
 import io.trainyard.desktop.page.models.SaveModelMenu;
 import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.result.ResultView;
 import io.trainyard.desktop.text.Translations;
+import java.util.Optional;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -31,6 +36,9 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();
   private final StackPane views = new StackPane();
+  private final DatasetChanges changes;
+  private final NewItemsCard newItems;
+  private final ToggleButton addTab;
   private final ResultView result;
   private final TryPane tryPane;
   private final ToggleButton resultTab;
@@ -41,10 +49,13 @@ final class RunViews extends VBox implements AutoCloseable {
 
   RunViews(PageContext context, Node training, Node log, RunFiles files) {
     Translations texts = context.texts();
-    result = new ResultView(context);
-    tryPane = new TryPane(context);
+    changes = new DatasetChanges(context);
+    result = new ResultView(changes, this::openNewItems);
+    tryPane = new TryPane(changes);
+    newItems = new NewItemsCard(changes);
     resultTab = add("run-result", texts.get("run.view.result"), result);
     tryTab = add("run-try", texts.get("run.view.try"), tryPane);
+    addTab = add("run-add", texts.get("change.newItems"), newItems);
     trainingTab = add("run-training", texts.get("run.view.training"), training);
     add("run-log", texts.get("run.view.log"), log);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
@@ -65,7 +76,12 @@ final class RunViews extends VBox implements AutoCloseable {
     views.setAlignment(Pos.TOP_LEFT);
     setVgrow(views, Priority.ALWAYS);
     getStyleClass().add("run-column");
-    getChildren().addAll(LabelFactory.line(12, tabs, LabelFactory.spacer(), actions), views);
+    getChildren()
+        .addAll(
+            LabelFactory.line(12, tabs, LabelFactory.spacer(), actions),
+            views,
+            new ChangeBar(changes, this));
+    takeNewItems();
     show(null, null);
   }
 
@@ -80,6 +96,24 @@ final class RunViews extends VBox implements AutoCloseable {
     return tab;
   }
 
+  private void takeNewItems() {
+    CardTabs.offer(addTab, false);
+    changes.versions().addListener((o, before, now) -> CardTabs.offer(addTab, now.isPresent()));
+    addTab.selectedProperty().addListener((o, before, now) -> newItems.setActive(now));
+    // The pane Try it takes its own drops.
+    newItems.takeDropsOn(result, this::openNewItems);
+    newItems.takeDropsOn(newItems, () -> {});
+  }
+
+  private void openNewItems() {
+    if (addTab.isVisible()) {
+      addTab.setSelected(true);
+      addTab.requestFocus();
+    } else {
+      changes.context().navigation().open(PageName.DATASETS);
+    }
+  }
+
   private HBox actions(Translations texts, RunFiles files) {
     Button report =
         Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), files::saveReport);
@@ -91,6 +125,7 @@ final class RunViews extends VBox implements AutoCloseable {
   @Override
   public void close() {
     tryPane.close();
+    changes.close();
   }
 
   private void openTry() {
@@ -103,6 +138,8 @@ final class RunViews extends VBox implements AutoCloseable {
   /** A run that has succeeded opens with its result; others with their training. */
   void show(@Nullable RunView before, @Nullable RunView now) {
     boolean done = now != null && now.result() != null;
+    Optional<RunView> ended = Optional.ofNullable(now).filter(any -> done);
+    changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
     actions.setVisible(done);
     CardTabs.offer(resultTab, done);
     CardTabs.offer(tryTab, done);

@@ -18,6 +18,7 @@ import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.kind.picture.HandDrawing;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
@@ -290,7 +291,10 @@ class TryPaneTest {
 
   private TryPane pane(Language language) {
     TryPane pane =
-        new TryPane(window.context(language, new FakeConnection(master.client()), folder), api);
+        new TryPane(
+            new DatasetChanges(
+                window.context(language, new FakeConnection(master.client()), folder)),
+            api);
     StyleSheets.apply(new Scene(new StackPane(pane), 760, 340), Theme.LIGHT);
     pane.show(FakeModelApi.learning("run", ModelType.MLP, 1, 10L));
     return pane;

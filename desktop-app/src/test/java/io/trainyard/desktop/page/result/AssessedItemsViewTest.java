@@ -7,16 +7,19 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.kind.recording.RecordingPlot;
-import io.trainyard.desktop.text.Language;
-import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.page.FakeWindow;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AssessedItemsViewTest {
+  @TempDir Path folder;
+
   @Test
   void drawsAMistakenRecordingWithItsFile() throws Exception {
     WindowThread.start();
@@ -34,7 +37,7 @@ class AssessedItemsViewTest {
         WindowThread.get(
             () -> {
               AssessedItemsView view =
-                  new AssessedItemsView(new Translations(Language.ENGLISH), "");
+                  new AssessedItemsView(new FakeWindow().withoutDataset(folder), "");
               view.show("", List.of(item));
               new Scene(view).getRoot().applyCss();
               return view.lookup(".assessed-picture");

@@ -12,6 +12,7 @@ import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SamplePhotos;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
@@ -57,7 +58,9 @@ class PhotoResultTest {
           () -> {
             ResultView view =
                 new ResultView(
-                    window.context(language, new FakeConnection(master.client()), folder));
+                    new DatasetChanges(
+                        window.context(language, new FakeConnection(master.client()), folder)),
+                    () -> {});
             StyleSheets.apply(new Scene(view, 768, 480), Theme.LIGHT);
             view.show(SampleRuns.run("a", RunState.SUCCEEDED, run -> run.put("datasetId", "id")));
             window.tasks().doAll();

@@ -7,6 +7,7 @@ import io.trainyard.contract.score.ItemPage;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ class RankedItemsViewTest {
           WindowThread.get(
               () -> {
                 RankedItemsView view =
-                    new RankedItemsView(new ResultViewModel(context), context.texts(), "mistakes");
+                    new RankedItemsView(
+                        new ResultViewModel(context), new DatasetChanges(context), "mistakes");
                 view.show(new ItemPage(100, Collections.nCopies(24, item)), all);
                 return ((Label) view.node().lookup(".caption")).getText();
               });

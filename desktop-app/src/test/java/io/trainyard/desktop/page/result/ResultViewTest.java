@@ -29,6 +29,7 @@ import io.trainyard.desktop.chart.PlainChart;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
@@ -310,7 +311,10 @@ class ResultViewTest {
     act(
         () -> {
           view =
-              new ResultView(window.context(language, new FakeConnection(master.client()), folder));
+              new ResultView(
+                  new DatasetChanges(
+                      window.context(language, new FakeConnection(master.client()), folder)),
+                  () -> window.opened().add("add items"));
           new Scene(view, 768, 520)
               .getStylesheets()
               .addAll(

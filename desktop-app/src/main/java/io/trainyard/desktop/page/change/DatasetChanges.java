@@ -1,0 +1,218 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import java.net.HttpURLConnection;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javafx.beans.InvalidationListener;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The dataset that a page shows, and the user's unsaved changes to it, with Undo. The changes are
+ * in desktop.json, so all pages have the same ones, also after a restart. Use it on the JavaFX
+ * thread.
+ */
+public final class DatasetChanges implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DatasetChanges.class);
+  private static final int MAX_UNDO = 200;
+
+  private final PageContext context;
+  private final ReadOnlyObjectWrapper<Optional<Versions>> versions =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyObjectWrapper<Draft> draft = new ReadOnlyObjectWrapper<>(Draft.EMPTY);
+  private final ReadOnlyBooleanWrapper locked = new ReadOnlyBooleanWrapper();
+  private final Deque<Draft> earlier = new ArrayDeque<>();
+  private final InvalidationListener settingsListener = settings -> readDraft();
+  private final InvalidationListener clusterListener = snapshot -> loadAgain();
+  private String datasetId = "";
+  private Optional<String> runId = Optional.empty();
+  private boolean loadFailed;
+
+  /**
+   * The shown version of a dataset among all.
+   *
+   * @param all the newest first
+   */
+  public record Versions(DatasetView shown, List<DatasetView> all) {
+    DatasetView newest() {
+      return all.get(0);
+    }
+  }
+
+  public DatasetChanges(PageContext context) {
+    this.context = context;
+    context.preferences().settings().addListener(settingsListener);
+    context.connection().snapshot().addListener(clusterListener);
+  }
+
+  /** Empty until they are loaded, and for a dataset that is gone or cannot be changed. */
+  public ReadOnlyObjectProperty<Optional<Versions>> versions() {
+    return versions.getReadOnlyProperty();
+  }
+
+  public ReadOnlyObjectProperty<Draft> draft() {
+    return draft.getReadOnlyProperty();
+  }
+
+  /** True while the changes are being saved: a further one would get lost. */
+  ReadOnlyBooleanWrapper locked() {
+    return locked;
+  }
+
+  public PageContext context() {
+    return context;
+  }
+
+  /** The run whose model proposes labels, and which is trained again. */
+  Optional<String> runId() {
+    return runId;
+  }
+
+  LabelSet labels() {
+    return versions
+        .get()
+        .map(all -> LabelSet.of(all.shown()))
+        .orElse(new LabelSet(List.of(), false));
+  }
+
+  /** Switches to a dataset by its id; an empty one shows none. */
+  public void open(String dataset, Optional<String> run) {
+    if (!dataset.equals(datasetId) || !run.equals(runId)) {
+      datasetId = dataset;
+      runId = run;
+      earlier.clear();
+      versions.set(Optional.empty());
+      readDraft();
+      load(() -> {});
+    }
+  }
+
+  /** Loads the versions again, and then runs the action if they are still shown. */
+  void load(Runnable then) {
+    String asked = datasetId;
+    loadFailed = false;
+    if (!asked.isEmpty()) {
+      context.start(
+          BackgroundTask.unlisted(
+                  asked, progress -> context.connection().client().datasets().versions(asked))
+              .onSuccess((DatasetList list) -> loaded(asked, list.datasets(), then))
+              .onFailure(this::failed));
+    }
+  }
+
+  private void loaded(String asked, List<DatasetView> all, Runnable then) {
+    if (asked.equals(datasetId)) {
+      versions.set(
+          all.stream()
+              .filter(one -> one.id().equals(asked) && canChange(one))
+              .findFirst()
+              .map(shown -> new Versions(shown, all)));
+      then.run();
+    }
+  }
+
+  private static boolean canChange(DatasetView dataset) {
+    return !dataset.synthetic()
+        && !dataset.hasName(TaskRequest.DEFAULT_DATASET)
+        && !KindViews.of(dataset.kind()).forecasts();
+  }
+
+  /** A removed dataset, or a master without versions, leaves the page as it is without them. */
+  private void failed(Exception failure) {
+    loadFailed =
+        !(failure instanceof TrainyardException known
+            && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND);
+    LOG.atDebug().setCause(failure).log("The versions of a dataset could not be loaded");
+  }
+
+  private void loadAgain() {
+    if (loadFailed) {
+      load(() -> {});
+    }
+  }
+
+  private void readDraft() {
+    Draft stored = stored(datasetId);
+    if (!stored.equals(draft.get())) {
+      // Another page has changed it.
+      earlier.clear();
+      draft.set(stored);
+    }
+  }
+
+  /** Makes a change that Undo takes back. */
+  public void change(UnaryOperator<Draft> change) {
+    Draft next = change.apply(draft.get());
+    if (!locked.get() && !next.equals(draft.get())) {
+      earlier.push(draft.get());
+      if (earlier.size() > MAX_UNDO) {
+        earlier.removeLast();
+      }
+      amend(next);
+    }
+  }
+
+  public void decide(Decision decision) {
+    change(now -> now.with(List.of(decision)));
+  }
+
+  /** Makes a change that belongs to the one before. */
+  void amend(Draft next) {
+    draft.set(next);
+    store(datasetId, next);
+  }
+
+  boolean canUndo() {
+    return !earlier.isEmpty();
+  }
+
+  public void undo() {
+    if (canUndo() && !locked.get()) {
+      amend(earlier.pop());
+    }
+  }
+
+  /** Hands what is left of a saved draft to the new version. The page may show another by now. */
+  void saved(String baseId, Draft sent, String newId) {
+    Draft own = stored(newId);
+    Draft left = sent.afterSaving();
+    store(baseId, Draft.EMPTY);
+    store(
+        newId,
+        own.with(List.copyOf(left.decisions().values()))
+            .withUnlabelled(
+                Stream.concat(own.unlabelled().stream(), left.unlabelled().stream()).toList()));
+  }
+
+  private Draft stored(String dataset) {
+    return context.preferences().view("draft " + dataset, Draft.class, Draft.EMPTY);
+  }
+
+  private void store(String dataset, Draft next) {
+    if (next.equals(Draft.EMPTY)) {
+      context.preferences().forget("draft " + dataset);
+    } else {
+      context.preferences().remember("draft " + dataset, next);
+    }
+  }
+
+  @Override
+  public void close() {
+    context.preferences().settings().removeListener(settingsListener);
+    context.connection().snapshot().removeListener(clusterListener);
+  }
+}

@@ -1,0 +1,59 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.TagLabel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The labels that a dataset's items can have.
+ *
+ * @param stored the classes or tags of the dataset; none if the label is a number
+ */
+record LabelSet(List<String> stored, boolean tags) {
+
+  static LabelSet of(DatasetView dataset) {
+    return new LabelSet(
+        dataset.numberLabel() == null ? dataset.labels() : List.of(), dataset.tagLabel() != null);
+  }
+
+  boolean numbers() {
+    return stored.isEmpty();
+  }
+
+  /** The classes or tags of a label. */
+  List<String> parts(String label) {
+    return tags
+        ? Stream.of(label.split(Pattern.quote(TagLabel.JOINER), -1))
+            .map(String::strip)
+            .filter(tag -> !tag.isEmpty())
+            .toList()
+        : List.of(label);
+  }
+
+  String map(String label, UnaryOperator<String> change) {
+    return String.join(TagLabel.JOINER, parts(label).stream().map(change).distinct().toList());
+  }
+
+  /** The label after the user has picked a class, or a tag, which is then given or taken away. */
+  String picked(String label, String name) {
+    List<String> now = new ArrayList<>(tags ? parts(label) : List.of());
+    if (!now.remove(name)) {
+      now.add(name);
+    }
+    return String.join(TagLabel.JOINER, now);
+  }
+
+  /** The classes or tags with their new names, then those that the user has made up. */
+  List<String> names(Draft draft) {
+    Stream<String> given =
+        draft.decisions().values().stream()
+            .filter(one -> !numbers() && one.action() == Decision.Action.LABEL)
+            .flatMap(one -> Stream.ofNullable(one.label()))
+            .flatMap(label -> parts(label).stream());
+    return Stream.concat(stored.stream().map(draft::nameOf), given).distinct().toList();
+  }
+}

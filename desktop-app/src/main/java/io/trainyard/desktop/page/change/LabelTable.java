@@ -1,0 +1,31 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.codec.Csv;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the labels that the user has given to new items as CSV. Pure. */
+final class LabelTable {
+  private LabelTable() {}
+
+  /** The decisions that belong into the table. */
+  static List<Decision> rows(Draft draft) {
+    return draft.decisions().values().stream()
+        .filter(one -> one.subject().file() != null && one.label() != null)
+        .toList();
+  }
+
+  /** It has the columns that {@code trainyard dataset change --labels} takes. */
+  static String of(Draft draft) {
+    return rows(draft).stream()
+        .map(
+            one ->
+                Stream.of(one.subject().file(), one.subject().item(), one.label())
+                    .map(cell -> Objects.requireNonNullElse(cell, ""))
+                    .toList())
+        .map(Csv::lineWithoutFormulas)
+        .collect(Collectors.joining("", Csv.line(List.of("file", "item", "label")), ""));
+  }
+}

@@ -1,0 +1,36 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.text.Translations;
+import java.util.Optional;
+import java.util.function.Predicate;
+import javafx.scene.Node;
+import javafx.scene.control.TextInputDialog;
+
+/** Asks for one line of text. Use it on the JavaFX thread. */
+final class NameDialog {
+  private NameDialog() {}
+
+  /** Empty if the user cancels. A blank text is never valid. */
+  static Optional<String> ask(
+      Node owner, Translations texts, String title, String text, Predicate<String> valid) {
+    TextInputDialog dialog = new TextInputDialog(text);
+    dialog.initOwner(owner.getScene().getWindow());
+    dialog.setTitle(title);
+    dialog.setHeaderText(null);
+    dialog.setGraphic(null);
+    dialog.setContentText(title);
+    dialog.getEditor().setAccessibleText(title);
+    ConfirmationDialogs.setAnswers(texts, dialog.getDialogPane(), texts.get("change.apply"));
+    dialog
+        .getDialogPane()
+        .lookupButton(dialog.getDialogPane().getButtonTypes().get(0))
+        .disableProperty()
+        .bind(
+            dialog
+                .getEditor()
+                .textProperty()
+                .map(now -> now.isBlank() || !valid.test(now.strip())));
+    return dialog.showAndWait().map(String::strip);
+  }
+}

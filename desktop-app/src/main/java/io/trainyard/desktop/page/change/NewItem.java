@@ -1,0 +1,56 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.client.Proposals;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.desktop.text.Translations;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An item that is not in the dataset yet.
+ *
+ * @param answer null if no model was asked
+ * @param cells of a row, or the beginning of a text; empty for an item that is drawn
+ */
+record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, String> cells) {
+  /** Those without an answer come last. */
+  static final Comparator<NewItem> MOST_USEFUL_FIRST =
+      Comparator.comparing(NewItem::answer, Comparator.nullsLast(Proposals.MOST_DOUBTFUL_FIRST));
+
+  static NewItem of(Subject subject) {
+    return new NewItem(subject, null, Objects.requireNonNullElse(subject.cells(), Map.of()));
+  }
+
+  Review review(DatasetChanges changes) {
+    boolean answered = answer != null && answer.error() == null;
+    return new Review(
+        changes, subject, null, answer != null && answered ? Proposals.label(answer) : null);
+  }
+
+  /** The file, and the row or recording within it. */
+  String name() {
+    return Stream.concat(
+            subject.path().map(file -> String.valueOf(file.getFileName())).stream(),
+            Stream.ofNullable(subject.item()))
+        .collect(Collectors.joining(" · "));
+  }
+
+  /** The two most probable classes, or why there is no answer. */
+  String remark(Translations texts) {
+    if (answer == null || answer.error() != null) {
+      return answer == null ? "" : Objects.requireNonNull(answer.error());
+    }
+    Stream<String> best =
+        answer.classes().stream()
+            .limit(Proposals.TOP)
+            .map(one -> one.label() + " " + texts.formats().percent(one.probability()));
+    boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
+    return Stream.concat(
+            best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))
+        .collect(Collectors.joining(" · "));
+  }
+}

@@ -1,0 +1,192 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.FileChoosers;
+import io.trainyard.desktop.control.FileDrops;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.ProgressMeter;
+import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.Observable;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import org.kordamp.ikonli.material2.Material2AL;
+
+/**
+ * Takes more items for a dataset, and lets the user label those that have no label. Use it on the
+ * JavaFX thread.
+ */
+public final class NewItemsCard extends VBox {
+  private final DatasetChanges changes;
+  private final PageContext context;
+  private final Translations texts;
+  private final NewItemsViewModel viewModel;
+  private final NewItemList list;
+  private final Label hint = LabelFactory.wrapped("", "caption");
+  private final ProgressMeter meter = new ProgressMeter();
+  private final HBox progress;
+  private final Button retry;
+  private final LabelMenu labelRest;
+  private final Button saveLabels;
+  private final Button clear;
+  private final Node invitation;
+
+  public NewItemsCard(DatasetChanges changes) {
+    super(8);
+    this.changes = changes;
+    this.context = changes.context();
+    this.texts = context.texts();
+    this.viewModel = new NewItemsViewModel(changes);
+    this.list = new NewItemList(changes);
+    this.progress =
+        LabelFactory.line(
+            10, meter, small(Buttons.of(texts.get("change.stop"), viewModel::cancel)));
+    this.retry = small(Buttons.of(texts.get("models.retry"), viewModel::propose));
+    this.labelRest =
+        new LabelMenu(changes, texts.get("change.labelRest"), () -> "", viewModel::labelTheRest);
+    this.saveLabels = small(Buttons.of(texts.get("change.saveLabels"), this::saveLabels));
+    this.clear = small(Buttons.of(texts.get("change.clear"), viewModel::clear));
+    this.invitation =
+        new EmptyStatePanel(
+            Material2AL.ADD, texts.get("change.invite"), texts.get("change.invite.hint"));
+    build();
+    viewModel.items().addListener((o, before, now) -> showItems(now));
+    viewModel.proposing().addListener((o, before, now) -> now.ifPresent(this::follow));
+    Stream.of(changes.draft(), viewModel.proposing(), viewModel.failure())
+        .forEach(value -> value.addListener((Observable any) -> showState()));
+    showState();
+  }
+
+  private void build() {
+    setId("new-items");
+    FileButtons files = new FileButtons(texts, viewModel::add);
+    FlowPane tools =
+        new FlowPane(
+            8, 6, small(files.file()), small(files.folder()), labelRest, saveLabels, clear, retry);
+    Stream.of(hint, progress, retry, labelRest, saveLabels, clear, list, invitation)
+        .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
+    HBox.setHgrow(meter, Priority.ALWAYS);
+    Stream.of(list, invitation).forEach(one -> setVgrow(one, Priority.ALWAYS));
+    getStyleClass().add("card");
+    getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
+    getChildren().addAll(tools, hint, progress, list, invitation);
+  }
+
+  private static Button small(Button button) {
+    button.getStyleClass().add("small");
+    return button;
+  }
+
+  /** Tells the card whether the user can see it. */
+  public void setActive(boolean active) {
+    viewModel.setActive(active);
+  }
+
+  /**
+   * Adds what is dropped on a node, or makes a new dataset of it if this one cannot be changed.
+   *
+   * @param show brings the card into view
+   */
+  public void takeDropsOn(Node area, Runnable show) {
+    FileDrops.accept(
+        area,
+        files ->
+            changes
+                .versions()
+                .get()
+                .ifPresentOrElse(
+                    versions -> {
+                      show.run();
+                      add(versions.shown(), files);
+                    },
+                    () -> context.navigation().addData(files)));
+  }
+
+  /** The drop may have been meant for the window. */
+  private void add(DatasetView dataset, List<Path> files) {
+    Draft before = changes.draft().get();
+    viewModel.add(files);
+    Runnable instead =
+        () -> {
+          if (changes.versions().get().filter(now -> now.shown().equals(dataset)).isPresent()) {
+            changes.change(draft -> before);
+          }
+          context.navigation().addData(files);
+        };
+    context
+        .notifications()
+        .show(
+            UserNotifications.Kind.INFO,
+            texts.get("change.adding", dataset.name()),
+            "",
+            List.of(new UserNotifications.Action(texts.get("change.newInstead"), instead)));
+  }
+
+  private void follow(RunningTask task) {
+    meter.show(0);
+    task.share().addListener((o, before, now) -> meter.show(Math.max(0, now.doubleValue())));
+  }
+
+  private void showItems(List<NewItem> items) {
+    list.show(items);
+    showState();
+    if (!items.isEmpty() && isVisible() && getScene() != null) {
+      list.focusFirstOpen();
+    }
+  }
+
+  private void showState() {
+    Draft draft = changes.draft().get();
+    boolean proposing = viewModel.proposing().get().isPresent();
+    boolean any = !viewModel.items().get().isEmpty();
+    int open = viewModel.undecided().size();
+    Optional<Exception> failure = viewModel.failure().get();
+    String waiting = changes.runId().isPresent() ? "change.open.proposed" : "change.open";
+    hint.setText(
+        proposing
+            ? texts.get("change.proposing")
+            : failure
+                .map(cause -> FailureMessage.of(texts, cause).happened())
+                .orElse(open > 0 ? texts.get(waiting, open) : texts.get("change.allLabelled")));
+    hint.setVisible(any || proposing || failure.isPresent());
+    progress.setVisible(proposing);
+    retry.setVisible(failure.isPresent());
+    labelRest.setVisible(open > 0);
+    saveLabels.setVisible(!LabelTable.rows(draft).isEmpty());
+    clear.setVisible(any || !draft.unlabelled().isEmpty());
+    list.setVisible(any);
+    invitation.setVisible(!any && !proposing);
+  }
+
+  private void saveLabels() {
+    String csv = LabelTable.of(changes.draft().get());
+    FileChooser chooser = FileChoosers.file(texts.get("change.saveLabels"));
+    chooser.setInitialFileName("labels.csv");
+    File destination = chooser.showSaveDialog(getScene().getWindow());
+    if (destination != null) {
+      context.run(
+          chooser.getTitle(),
+          reporter -> Files.writeString(destination.toPath(), csv),
+          saved -> context.succeeded(texts.get("change.labelsSaved"), saved.toString()));
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.trainyard.desktop.page.change;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.score.AssessedItem;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An item that the user decides about: one of the dataset, or a new one.
+ *
+ * @param split with the index, the place of an item of the dataset; null for a new item
+ * @param file the absolute path of a new item's file
+ * @param item a row or a recording of that file, as its prediction names it; null for all of it
+ * @param cells a new row that has no file
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Subject(
+    @Nullable String split,
+    long index,
+    @Nullable String file,
+    @Nullable String item,
+    @Nullable Map<String, String> cells) {
+
+  public static Subject at(AssessedItem.Place place) {
+    return new Subject(place.split(), place.index(), null, null, null);
+  }
+
+  public static Subject ofFile(Path file) {
+    return ofFile(file, null);
+  }
+
+  static Subject ofFile(Path file, @Nullable String item) {
+    return new Subject(null, 0, file.toAbsolutePath().toString(), item, null);
+  }
+
+  public static Subject ofRow(Map<String, String> cells) {
+    return new Subject(null, 0, null, null, new LinkedHashMap<>(cells));
+  }
+
+  boolean stored() {
+    return split != null;
+  }
+
+  Optional<Path> path() {
+    return Optional.ofNullable(file).map(Path::of);
+  }
+
+  /** For an item of the dataset, it is what a conflict calls the item. */
+  String key() {
+    return stored() ? split + ":" + index : file != null ? file + "#" + item : "row " + cells;
+  }
+}

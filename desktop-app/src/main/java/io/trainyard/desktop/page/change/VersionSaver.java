@@ -1,0 +1,164 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.TaskProgressReporter;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
+
+/** Saves a draft as the next version, and trains again on it. Use it on the JavaFX thread. */
+final class VersionSaver {
+  private final DatasetChanges changes;
+  private final PageContext context;
+  private final Translations texts;
+  private final ReadOnlyObjectWrapper<Optional<Obstacle>> obstacle =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+
+  /** Why the draft was not saved, and the way on if there is one. The draft is unchanged. */
+  record Obstacle(String sentence, Optional<UserNotifications.Action> remedy) {}
+
+  /**
+   * One try.
+   *
+   * @param train the run to train again afterwards
+   */
+  private record Attempt(DatasetView base, @Nullable String onto, Optional<String> train) {}
+
+  VersionSaver(DatasetChanges changes) {
+    this.changes = changes;
+    this.context = changes.context();
+    this.texts = context.texts();
+    changes.draft().addListener((o, before, now) -> obstacle.set(Optional.empty()));
+  }
+
+  ReadOnlyObjectProperty<Optional<Obstacle>> obstacle() {
+    return obstacle.getReadOnlyProperty();
+  }
+
+  void save(boolean train) {
+    DatasetChanges.Versions versions = changes.versions().get().orElseThrow();
+    Optional<String> run = changes.runId().filter(any -> train);
+    if (changes.draft().get().changesAnything()) {
+      send(new Attempt(versions.shown(), null, run));
+    } else {
+      run.ifPresent(id -> train(id, versions.newest()));
+    }
+  }
+
+  private void send(Attempt attempt) {
+    Draft draft = changes.draft().get();
+    obstacle.set(Optional.empty());
+    lockDuring(
+        context.start(
+            BackgroundTask.of(
+                    texts.get("change.saving", attempt.base().name()),
+                    progress -> send(attempt, draft, progress))
+                .onSuccess((VersionAnswer answer) -> saved(attempt, draft, answer))
+                .onFailure(failure -> failed(attempt, failure))));
+  }
+
+  private VersionAnswer send(Attempt attempt, Draft draft, TaskProgressReporter progress)
+      throws IOException {
+    DraftRequest request = DraftRequest.of(draft, attempt.onto());
+    VersionAnswer answer =
+        context
+            .connection()
+            .client()
+            .datasets()
+            .addVersion(
+                attempt.base().id(), request.changes(), request.files(), progress::reportBytes);
+    new TriedItemFiles(context.preferences()).delete(request.files());
+    return answer;
+  }
+
+  private void lockDuring(RunningTask task) {
+    changes.locked().set(true);
+    task.onEnd(() -> changes.locked().set(false));
+  }
+
+  private void saved(Attempt attempt, Draft draft, VersionAnswer answer) {
+    DatasetView version = answer.dataset();
+    changes.saved(attempt.base().id(), draft, version.id());
+    changes.load(() -> {});
+    Stream<String> notes = answer.notes().stream().map(new ImportNoteTexts(texts)::of);
+    context.succeeded(
+        texts.get("change.saved", version.name(), version.versionNumber()),
+        Stream.concat(Stream.of(new ChangeTexts(texts).of(version)), notes)
+            .collect(Collectors.joining("\n")));
+    attempt.train().ifPresent(run -> train(run, version));
+  }
+
+  private void train(String runId, DatasetView version) {
+    CloneRequest request =
+        new CloneRequest(
+            null, version.versionName(), null, null, null, null, null, null, null, null);
+    lockDuring(
+        context.run(
+            texts.get("change.trainAgain"),
+            progress -> context.connection().client().runs().vary(runId, request),
+            created -> {
+              context.connection().updateRun(created);
+              context.navigation().openRun(created.runId());
+            }));
+  }
+
+  private void failed(Attempt attempt, Exception failure) {
+    if (changes.versions().get().filter(now -> now.shown().equals(attempt.base())).isEmpty()) {
+      context.notifications().failed(texts.get("change.saving", attempt.base().name()), failure);
+      return;
+    }
+    String happened = FailureMessage.of(texts, failure).happened();
+    obstacle.set(Optional.of(new Obstacle(texts.get("change.failed", happened), Optional.empty())));
+    if (failure instanceof TrainyardException known && known.code() == ErrorCode.VERSION_CONFLICT) {
+      List<String> items = Objects.requireNonNullElse(known.problem().choices(), List.of());
+      changes.load(
+          () -> changes.versions().get().ifPresent(now -> ask(attempt, now.newest(), items)));
+    }
+  }
+
+  /**
+   * Offers the way out of a conflict.
+   *
+   * @param items those that the newest version has changed in another way
+   */
+  private void ask(Attempt attempt, DatasetView newest, List<String> items) {
+    boolean carriedOver = newest.id().equals(attempt.onto());
+    if (carriedOver && items.stream().noneMatch(changes.draft().get().decisions()::containsKey)) {
+      return;
+    }
+    int number = newest.versionNumber();
+    Runnable again =
+        () -> {
+          changes.change(draft -> draft.without(carriedOver ? items : List.of()));
+          if (changes.draft().get().changesAnything()) {
+            send(new Attempt(attempt.base(), newest.id(), attempt.train()));
+          }
+        };
+    String sentence =
+        carriedOver
+            ? texts.get("change.conflict.items", number, items.size())
+            : texts.get("change.conflict", number, new ChangeTexts(texts).of(newest));
+    String title =
+        texts.get(carriedOver ? "change.conflict.theirs" : "change.conflict.onto", number);
+    obstacle.set(
+        Optional.of(
+            new Obstacle(sentence, Optional.of(new UserNotifications.Action(title, again)))));
+  }
+}

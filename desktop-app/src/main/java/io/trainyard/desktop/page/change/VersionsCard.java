@@ -1,0 +1,56 @@
+package io.trainyard.desktop.page.change;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.util.List;
+import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/** The versions of a dataset with what each has changed, and its classes to rename or merge. */
+public final class VersionsCard extends VBox {
+  private static final int MAX_CLASSES = 100;
+
+  private final DatasetChanges changes;
+  private final Translations texts;
+
+  public VersionsCard(DatasetChanges changes) {
+    this.changes = changes;
+    this.texts = changes.context().texts();
+    setId("versions");
+    setMinHeight(USE_PREF_SIZE);
+    managedProperty().bind(Bindings.isNotEmpty(getChildren()));
+    getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
+    changes
+        .versions()
+        .addListener(
+            (o, before, now) -> getChildren().setAll(now.map(this::card).stream().toList()));
+  }
+
+  private Node card(DatasetChanges.Versions versions) {
+    TitledCard card = new TitledCard(texts.get("change.versions"));
+    card.note().setText(texts.get("change.dropHint"));
+    for (DatasetView version : versions.all()) {
+      Label name = LabelFactory.strong(version.versionName());
+      name.setMinWidth(USE_PREF_SIZE);
+      String facts =
+          texts.get("change.version", version.items(), new ChangeTexts(texts).of(version));
+      card.getChildren().add(new HBox(12, name, LabelFactory.wrapped(facts, "muted")));
+    }
+    List<String> classes = changes.labels().stored();
+    if (!classes.isEmpty()) {
+      FlowPane menus = new FlowPane(6, 6, LabelFactory.caption(texts.get("change.classes")));
+      classes.stream()
+          .limit(MAX_CLASSES)
+          .forEach(name -> menus.getChildren().add(new ClassMenu(changes, name)));
+      card.getChildren().add(menus);
+    }
+    return card;
+  }
+}

@@ -1,0 +1,128 @@
+package io.trainyard.desktop.page.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.desktop.page.SampleOptions;
+import io.trainyard.desktop.page.SampleRuns;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DatasetChangesTest {
+  @TempDir Path folder;
+  private ChangedDataset own;
+
+  @BeforeEach
+  void open() throws Exception {
+    own = new ChangedDataset(folder, SampleOptions.photos());
+  }
+
+  @AfterEach
+  void close() {
+    own.close();
+  }
+
+  private Review mistake(int index) {
+    return Review.of(
+        own.changes,
+        new AssessedItem(
+            new AssessedItem.Place("training", index, null), "a", "b", 0.9, List.of()));
+  }
+
+  private static KeyEvent key(KeyCode code) {
+    return new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false);
+  }
+
+  private static Problem conflict(String... items) {
+    return Problem.of(ErrorCode.VERSION_CONFLICT, "newer").withChoices(List.of(items));
+  }
+
+  @Test
+  void oneKeyCorrectsConfirmsOrLeavesOutAndUndoTakesItBack() throws Exception {
+    own.act(
+        () -> {
+          mistake(0).pressed(key(KeyCode.ENTER));
+          mistake(1).pressed(key(KeyCode.NUMPAD2));
+          mistake(2).pressed(key(KeyCode.K));
+          mistake(3).pressed(key(KeyCode.DIGIT1));
+          mistake(4).pressed(key(KeyCode.DIGIT7));
+          mistake(5).pressed(key(KeyCode.DELETE));
+        });
+    assertThat(own.texts())
+        .contains("Not saved yet: 2 labels corrected · 2 confirmed · 1 left out");
+
+    own.act(() -> ((Button) own.page.lookup("#undo-change")).fire());
+
+    assertThat(own.texts()).contains("Not saved yet: 2 labels corrected · 2 confirmed");
+  }
+
+  @Test
+  void changesSurviveClosingTheWindow() throws Exception {
+    own.act(() -> mistake(0).give("c"));
+    own.changes.context().preferences().close();
+
+    try (ChangedDataset again = new ChangedDataset(folder, SampleOptions.photos())) {
+      assertThat(again.changes.draft().get()).isEqualTo(own.changes.draft().get());
+      assertThat(again.texts()).contains("Not saved yet: 1 label corrected");
+    }
+  }
+
+  @Test
+  void trainAgainSavesAndClonesTheRunOntoTheNewVersion() throws Exception {
+    own.master.on("/api/v1/runs/a/clone", SampleRuns.run("b", RunState.QUEUED));
+    own.act(() -> mistake(7).give("b"));
+
+    String sent = own.save("#train-again", new VersionAnswer(own.addVersion(), List.of()));
+
+    assertThat(sent).contains("\"index\":7", "\"label\":\"b\"");
+    assertThat(own.master.body("/api/v1/runs/a/clone")).contains("own@2");
+    assertThat(own.window.opened()).containsExactly("b");
+    assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
+  }
+
+  @Test
+  void aConflictKeepsTheChangesAndOffersAWayOn() throws Exception {
+    own.act(() -> List.of(7, 8).forEach(index -> mistake(index).give("b")));
+    own.addVersion();
+
+    own.save("#save-version", conflict());
+    assertThat(own.texts())
+        .contains(
+            "Version 2 was saved meanwhile (1 label corrected). Your changes are kept.",
+            "Not saved yet: 2 labels corrected");
+
+    assertThat(own.save("#resolve-conflict", conflict("training:7"))).contains("\"onto\":\"id2\"");
+    assertThat(own.texts()).contains("Version 2 has changed 1 of your items in another way.");
+
+    assertThat(own.save("#resolve-conflict", new VersionAnswer(own.addVersion(), List.of())))
+        .contains("\"index\":8")
+        .doesNotContain("\"index\":7");
+    assertThat(own.texts()).contains("No model has learned version 3 yet: 1 label corrected");
+  }
+
+  @Test
+  void aRefusalKeepsTheChanges() throws Exception {
+    own.act(() -> mistake(7).give("b"));
+
+    own.save(
+        "#train-again",
+        new TrainyardException(ErrorCode.INVALID_DATASET, "It has one class.").problem());
+
+    assertThat(own.texts())
+        .contains("Not saved yet: 1 label corrected")
+        .anyMatch(text -> text.startsWith("Not saved; your") && text.endsWith("It has one class."));
+    assertThat(own.window.opened()).isEmpty();
+  }
+}

@@ -1,0 +1,93 @@
+package io.trainyard.desktop.page.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.Addition;
+import io.trainyard.contract.dataset.Correction;
+import io.trainyard.contract.dataset.VersionRequest;
+import io.trainyard.contract.score.AssessedItem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DraftTest {
+  private static final LabelSet CLASSES = new LabelSet(List.of("glass", "metal", "paper"), false);
+  private static final LabelSet TAGS = new LabelSet(List.of("red", "big", "round"), true);
+  private static final Path TABLE = Path.of("new.csv").toAbsolutePath();
+
+  private static Subject stored(int index) {
+    return Subject.at(new AssessedItem.Place("training", index, null));
+  }
+
+  @Test
+  void aRenamedClassIsRenamedInEarlierCorrectionsAndMerges() {
+    Draft draft =
+        Draft.EMPTY
+            .with(List.of(Decision.label(stored(1), "glass")))
+            .renamed("glass", "metal", CLASSES)
+            .renamed("metal", "hard", CLASSES);
+
+    VersionRequest request = DraftRequest.of(draft, null).changes();
+
+    assertThat(request.classes()).isEqualTo(Map.of("glass", "hard", "metal", "hard"));
+    assertThat(request.corrections())
+        .containsExactly(new Correction("training", 1L, null, null, "label", "hard"));
+    assertThat(CLASSES.names(draft)).containsExactly("hard", "paper");
+  }
+
+  @Test
+  void renamingBackChangesNothing() {
+    Draft draft = Draft.EMPTY.renamed("glass", "jar", CLASSES).renamed("jar", "glass", CLASSES);
+
+    assertThat(draft).isEqualTo(Draft.EMPTY);
+  }
+
+  @Test
+  void mergedTagsCountOnce() {
+    Draft draft = Draft.EMPTY.with(List.of(Decision.label(stored(1), "red|big")));
+
+    assertThat(draft.renamed("red", "big", TAGS).on(stored(1)).map(Decision::label))
+        .contains("big");
+    assertThat(TAGS.picked("red|big", "red")).isEqualTo("big");
+    assertThat(TAGS.picked("", "round")).isEqualTo("round");
+  }
+
+  @Test
+  void rowsOfOneFileShareItsPartAndSkippedOnesAreNotSent() {
+    Draft draft =
+        Draft.EMPTY.with(
+            List.of(
+                Decision.label(Subject.ofFile(TABLE, "3"), "glass"),
+                Decision.of(Subject.ofFile(TABLE, "4"), Decision.Action.LEAVE_OUT),
+                Decision.label(Subject.ofRow(Map.of("weight", "7")), "paper"),
+                Decision.label(Subject.ofFile(TABLE, "9"), "metal")));
+
+    DraftRequest request = DraftRequest.of(draft, null);
+
+    assertThat(request.files()).containsExactly(TABLE);
+    assertThat(request.changes().additions())
+        .containsExactly(
+            new Addition(0, "3", null, null, "glass"),
+            new Addition(null, null, Map.of("weight", "7"), null, "paper"),
+            new Addition(0, "9", null, null, "metal"));
+  }
+
+  @Test
+  void savingKeepsOnlyTheUnlabelledFilesAndTheirLabels() {
+    Draft left =
+        Draft.EMPTY
+            .withUnlabelled(List.of(TABLE.toString()))
+            .with(
+                List.of(
+                    Decision.label(stored(1), "glass"),
+                    Decision.label(Subject.ofFile(Path.of("glass/1.jpg")), "glass"),
+                    Decision.label(Subject.ofFile(TABLE, "3"), "=metal")))
+            .afterSaving();
+
+    assertThat(left.changesAnything()).isFalse();
+    assertThat(left.unlabelled()).containsExactly(TABLE.toString());
+    assertThat(LabelTable.of(left).lines())
+        .containsExactly("file,item,label", TABLE + ",3,'=metal");
+  }
+}

@@ -1,0 +1,89 @@
+package io.trainyard.desktop.page.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.model.PredictionList;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.desktop.page.SampleOptions;
+import io.trainyard.desktop.page.SamplePhotos;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NewItemsViewModelTest {
+  private static final String PREDICTIONS = "/api/v1/models/a/predictions";
+
+  @TempDir Path folder;
+
+  private static PredictionList answers(double... ofA) {
+    List<ItemPrediction> all = new ArrayList<>();
+    for (double share : ofA) {
+      List<ClassProbability> classes =
+          List.of(new ClassProbability(0, "a", share), new ClassProbability(1, "b", 1 - share));
+      all.add(new ItemPrediction(String.valueOf(all.size() + 1), classes, null, null));
+    }
+    return new PredictionList(
+        all, List.of(), "a", null, ModelType.MLP, Prediction.Stage.FINAL, "m", 1, 1, 1, true);
+  }
+
+  private void photos(String... names) throws IOException {
+    for (String name : names) {
+      Files.createDirectories(folder.resolve(name).getParent());
+      Files.write(folder.resolve(name), SamplePhotos.png(1));
+    }
+  }
+
+  @Test
+  void foldersGiveLabelsAndTheOtherItemsComeTheMostDoubtfulFirst() throws Exception {
+    photos("more/b/0.png", "more/1.png", "more/2.png", "more/3.png");
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
+      own.master.on(PREDICTIONS, answers(0.99, 0.55, 0.8));
+      NewItemsViewModel items = new NewItemsViewModel(own.changes);
+
+      own.act(
+          () -> {
+            items.setActive(true);
+            items.add(List.of(folder.resolve("more")));
+          });
+
+      assertThat(items.items().get())
+          .map(NewItem::name)
+          .containsExactly("0.png", "2.png", "3.png", "1.png");
+      assertThat(own.texts()).contains("Not saved yet: 1 item added");
+
+      own.act(() -> items.labelTheRest("c"));
+      assertThat(own.texts()).contains("Not saved yet: 4 items added");
+      own.act(own.changes::undo);
+      own.act(own.changes::undo);
+      assertThat(items.items().get()).isEmpty();
+    }
+  }
+
+  @Test
+  void aFailedModelLeavesTheItemsToBeLabelledByHand() throws Exception {
+    photos("more/1.png");
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
+      own.master.on(
+          PREDICTIONS, new TrainyardException(ErrorCode.NOT_FOUND, "No model.").problem());
+      NewItemsViewModel items = new NewItemsViewModel(own.changes);
+
+      own.act(
+          () -> {
+            items.setActive(true);
+            items.add(List.of(folder.resolve("more")));
+          });
+
+      assertThat(items.failure().get()).isPresent();
+      assertThat(items.undecided()).map(NewItem::name).containsExactly("1.png");
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.trainyard.contract.internal.text;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Score;
+import java.text.DecimalFormatSymbols;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words an improvement in one language, from its fields alone. */
+public record ImprovementSentences(Sentences sentences, Locale locale) {
+  public static final ImprovementSentences PLAIN =
+      new ImprovementSentences(Sentences.PLAIN, Locale.US);
+
+  /** "It helped". */
+  public String outcome(Improvement it) {
+    return sentences
+        .find("improvement." + it.outcome())
+        .orElseGet(() -> sentences.get("improvement.unknown"));
+  }
+
+  /** What follows the outcome and a colon: the figures, and the reasons to doubt them. */
+  public String evidence(Improvement it) {
+    Stream<String> caveats =
+        it.caveats().stream().map(code -> sentences.find("improvement." + code).orElse(code));
+    return Stream.concat(figures(it).stream(), caveats).collect(Collectors.joining(" "));
+  }
+
+  public String of(Improvement it) {
+    return outcome(it) + ": " + evidence(it);
+  }
+
+  private Optional<String> figures(Improvement it) {
+    Score before = it.before();
+    Score after = it.after();
+    return before == null || after == null
+        ? Optional.empty()
+        : sentences.find(
+            "improvement.figures." + after.metric().word(),
+            text(after, it),
+            text(before, it),
+            it.sharedItems(),
+            it.fixed(),
+            it.broken());
+  }
+
+  private String text(Score score, Improvement it) {
+    String english =
+        score.metric().isShare()
+            ? Words.percent(score.value(), it.sharedItems())
+            : Words.amount(score.value());
+    DecimalFormatSymbols signs = DecimalFormatSymbols.getInstance(locale);
+    return english
+        .replace(',', '_')
+        .replace('.', signs.getDecimalSeparator())
+        .replace('_', signs.getGroupingSeparator());
+  }
+}
