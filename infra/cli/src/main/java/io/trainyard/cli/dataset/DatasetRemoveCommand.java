@@ -26,7 +26,12 @@ public final class DatasetRemoveCommand implements Callable<Integer> {
     var datasets = context.client().datasets();
     DatasetView view = datasets.find(dataset);
     boolean onlyTheName = view.hasName(dataset) && !view.otherNames().isEmpty();
-    datasets.remove(onlyTheName ? dataset : view.id());
+    // An id means one version, and a name all of them.
+    boolean all = view.hasName(dataset) && view.version() != null;
+    datasets.remove(onlyTheName || all ? dataset : view.id());
+    boolean one = !all && (view.version() != null || dataset.equals(view.versionName()));
+    String removed =
+        one ? view.versionName() : DatasetText.names(view) + (all ? " with all its versions" : "");
     context
         .terminal()
         .print(
@@ -34,7 +39,7 @@ public final class DatasetRemoveCommand implements Callable<Integer> {
                 onlyTheName
                     ? "The name %s was removed. The dataset stays as %s."
                         .formatted(dataset, DatasetText.names(view.withoutName(dataset)))
-                    : "Dataset %s was removed.".formatted(DatasetText.names(view))));
+                    : "Dataset %s was removed.".formatted(removed)));
     return ExitCode.OK;
   }
 }

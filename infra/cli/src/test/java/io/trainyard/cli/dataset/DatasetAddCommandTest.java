@@ -13,6 +13,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
+import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import java.io.IOException;
 import java.util.List;
@@ -177,6 +178,32 @@ class DatasetAddCommandTest extends DatasetAddFixture {
         .containsExactly(
             "The name mnist was removed. The dataset stays as digits.",
             "Dataset mnist, digits was removed.");
+  }
+
+  @Test
+  void removesAllVersionsByTheirNameAndOneByItsNumber() throws IOException {
+    DatasetView second =
+        Json.read(Golden.answer(Route.DATASET_VERSION_ADD).orElseThrow(), VersionAnswer.class)
+            .dataset();
+    cluster.on(
+        "/api/v1/datasets/",
+        exchange -> {
+          if (exchange.getRequestMethod().equals("DELETE")) {
+            bodies.add(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(204, -1);
+          } else {
+            CommandTestCluster.json(exchange, 200, second);
+          }
+        });
+
+    assertThat(cluster.run("dataset", "rm", "digits")).isZero();
+    assertThat(cluster.run("dataset", "rm", "digits@2")).isZero();
+
+    assertThat(bodies)
+        .containsExactly("/api/v1/datasets/digits", "/api/v1/datasets/" + second.id());
+    assertThat(cluster.lines())
+        .containsExactly(
+            "Dataset digits with all its versions was removed.", "Dataset digits@2 was removed.");
   }
 
   @Test

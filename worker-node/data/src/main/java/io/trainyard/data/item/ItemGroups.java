@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ public final class ItemGroups {
   private final boolean byTime;
   private final boolean testDrawn;
   private final @Nullable FoldHistory history;
+  private final BitSet confirmed;
 
   /**
    * Copies the groups of a dataset with so many training and validation items.
@@ -22,7 +24,7 @@ public final class ItemGroups {
    * @param byTime whether the dataset is split by time; later groups then have higher numbers
    */
   public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
-    this(groups.clone(), training, validation, byTime, false, null);
+    this(groups.clone(), training, validation, byTime, false, null, new BitSet());
   }
 
   private ItemGroups(
@@ -31,7 +33,9 @@ public final class ItemGroups {
       int validation,
       boolean byTime,
       boolean testDrawn,
-      @Nullable FoldHistory history) {
+      @Nullable FoldHistory history,
+      BitSet confirmed) {
+    this.confirmed = confirmed;
     this.history = history;
     this.testDrawn = testDrawn;
     this.groups = groups;
@@ -48,12 +52,22 @@ public final class ItemGroups {
 
   /** The same groups for test items that were drawn at random, without the user asking for them. */
   public ItemGroups withDrawnTest() {
-    return new ItemGroups(groups, training, validation, byTime, true, history);
+    return new ItemGroups(groups, training, validation, byTime, true, history, confirmed);
   }
 
   /** The same groups for a later version of a dataset. */
   public ItemGroups withHistory(FoldHistory earlier) {
-    return new ItemGroups(groups, training, validation, byTime, testDrawn, earlier);
+    return new ItemGroups(groups, training, validation, byTime, testDrawn, earlier, confirmed);
+  }
+
+  /** The same groups, with the positions of the items whose label a person has checked. */
+  public ItemGroups withConfirmed(IntStream positions) {
+    BitSet checked = positions.collect(BitSet::new, BitSet::set, BitSet::or);
+    return new ItemGroups(groups, training, validation, byTime, testDrawn, history, checked);
+  }
+
+  public boolean isConfirmed(Split split, long index) {
+    return confirmed.get(position(split, index));
   }
 
   @Nullable FoldHistory history() {

@@ -68,7 +68,12 @@ public final class Assessor {
         trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
     List<JudgedAnswer> doubtful =
         ClassCentres.reorder(
-            training, judge.doubtful(judged, heldOut).limit(MOST_DOUBTFUL).toList());
+            training,
+            judge
+                .doubtful(judged, heldOut)
+                .filter(answer -> !training.isConfirmed(answer.position()))
+                .limit(MOST_DOUBTFUL)
+                .toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
         evidence.estimate(),

@@ -51,6 +51,10 @@ public record FinishedTraining(
     return learnedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
+  boolean isConfirmed(Position position) {
+    return job.groups().isConfirmed(position.split(), position.index());
+  }
+
   int groupOf(Position position) {
     return job.groups().groupOf(position.split(), position.index());
   }

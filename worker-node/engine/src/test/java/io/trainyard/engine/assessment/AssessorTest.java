@@ -101,6 +101,22 @@ class AssessorTest {
   }
 
   @Test
+  void aConfirmedLabelIsNotDoubtful() throws IOException {
+    SampleTraining training = SampleTraining.table(5, 4, withSwappedLabels()).learning(10, 0.01);
+
+    try (AssessedTraining run =
+        training.train(
+            job ->
+                job.withGroups(
+                    job.groups()
+                        .withConfirmed(IntStream.range(0, (int) job.training().items()))))) {
+      assertThat(run.assessment().doubtfulLabels().items())
+          .isNotEmpty()
+          .noneMatch(item -> item.place().split().equalsIgnoreCase("training"));
+    }
+  }
+
+  @Test
   void aWildNumberIsADoubtfulLabel() throws IOException {
     SampleTraining training =
         SampleTraining.table(

@@ -82,7 +82,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
   public RunSpec noteIn(RunSpec spec, boolean variesFolds) {
     Preparation preparation = manifest.preparation();
     boolean derived =
-        manifest.version() != null
+        view.version() != null
             || (preparation != null && preparation.derivesInputs())
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));

@@ -66,12 +66,14 @@ public record VersionChain(
       return groups;
     }
     int count = Math.toIntExact(manifest.items());
-    return groups.withHistory(
-        new FoldHistory(
-            new ItemGroups(
-                items.basisGroups(), basis.training(), basis.validation(), groups.byTime()),
-            items.basisStrata(),
-            IntStream.range(0, count).map(items::idAt).toArray(),
-            IntStream.range(0, count).map(items::slotAt).toArray()));
+    return groups
+        .withConfirmed(IntStream.range(0, count).filter(items::confirmedAt))
+        .withHistory(
+            new FoldHistory(
+                new ItemGroups(
+                    items.basisGroups(), basis.training(), basis.validation(), groups.byTime()),
+                items.basisStrata(),
+                IntStream.range(0, count).map(items::idAt).toArray(),
+                IntStream.range(0, count).map(items::slotAt).toArray()));
   }
 }

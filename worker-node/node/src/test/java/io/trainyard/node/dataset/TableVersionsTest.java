@@ -173,8 +173,7 @@ class TableVersionsTest extends VersionsFixture {
 
   @Test
   void addsNothingToASplitByTime() throws IOException {
-    store(
-        text("a.csv", table(90, row -> row % 2 == 0 ? "ant" : "bee")), Map.of("splitBy", "order"));
+    store(text("a.csv", table(90, row -> row % 2 == 0 ? "ant" : "bee")), Map.of("split", "time"));
 
     assertThat(change(correct(line(2, "leaveOut", null))).groups().byTime()).isTrue();
     assertRefused(

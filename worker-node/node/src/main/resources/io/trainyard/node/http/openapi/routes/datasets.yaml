@@ -25,7 +25,7 @@ routes:
 
   DATASETS:
     summary: List datasets
-    description: Lists all datasets, newest first, and those that are being stored.
+    description: Lists the newest version of each dataset, and those that are being stored.
     errors: [CASSANDRA_UNAVAILABLE]
 
   DATASET_ADD:
@@ -56,14 +56,15 @@ routes:
 
   DATASET:
     summary: Show a dataset
-    description: Finds a dataset by its id, a unique prefix of the id, or one of its names.
+    description: Finds a dataset by its id, a unique prefix of the id, a name, or `name@2`.
     errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
   DATASET_REMOVE:
     summary: Remove a dataset
     description: >-
       Removes a dataset. Fails while a run that has not ended uses it. If the dataset has several
-      names and you give one of them, only this name is removed.
+      names and you give one of them, only this name is removed. A name stands for all versions; an
+      id or `name@2` for one, which must be the oldest or the newest.
     response:
       status: 204
     errors: [DATASET_NOT_FOUND, IN_USE, CASSANDRA_UNAVAILABLE]
@@ -112,8 +113,20 @@ routes:
     description: >-
       Corrects, confirms or leaves out items, renames or merges classes, and adds items. Give the
       version that you changed by its id or as `name@2`. If it is no longer the newest, the request
-      fails unless `onto` names the newest. Repeating a request makes no second version. To add
-      files, send multipart/form-data with the JSON as `changes` and up to 1,000 parts `file`.
+      fails unless `onto` names the newest. Repeating a request makes no second version.
+    request:
+      files:
+        multipart/form-data:
+          schema:
+            type: object
+            properties:
+              changes:
+                contentMediaType: application/json
+                description: The JSON, as a file or as a field of up to 4,096 bytes.
+              file:
+                type: array
+                description: Up to 1,000 files with new items, each as a part with this name.
+                items: {contentMediaType: application/octet-stream}
     response:
       status: 201
     errors:
