@@ -47,6 +47,26 @@ public interface DataKind {
     return Map.of();
   }
 
+  /** The column that has the label among the cells of an item, if it has cells. */
+  default Optional<String> labelColumn() {
+    return Optional.empty();
+  }
+
+  /** Whether a number such as 1,250 in its files is likely to have a decimal comma. */
+  default boolean prefersDecimalComma() {
+    return false;
+  }
+
+  /** Whether equal items can have different labels although none is wrong. */
+  default boolean allowsEqualItems() {
+    return false;
+  }
+
+  /** Whether the items of one file are pieces of it that share its label. */
+  default boolean cutsFilesIntoPieces() {
+    return false;
+  }
+
   /** What is wrong with the items that a manifest from another cluster describes. */
   Optional<String> importFault(DatasetManifest manifest);
 

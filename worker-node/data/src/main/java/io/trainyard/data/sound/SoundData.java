@@ -45,4 +45,9 @@ public record SoundData(SoundPreparation sound) implements DataKind {
   public ItemPreparer preparer(ItemShape shape) {
     return new SoundItemPreparer(sound);
   }
+
+  @Override
+  public boolean cutsFilesIntoPieces() {
+    return true;
+  }
 }

@@ -79,4 +79,19 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
   public ItemPreparer preparer(ItemShape shape) {
     return new TableItemPreparer(table);
   }
+
+  @Override
+  public Optional<String> labelColumn() {
+    return Optional.ofNullable(table.classColumn());
+  }
+
+  @Override
+  public boolean prefersDecimalComma() {
+    return ";".equals(table.delimiter());
+  }
+
+  @Override
+  public boolean allowsEqualItems() {
+    return !table.hasOnlyOneText();
+  }
 }

@@ -2,7 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
@@ -71,8 +71,7 @@ final class AddedItems implements Closeable {
    * checked the label of the stored one.
    */
   void dropCopies() {
-    boolean rows =
-        manifest.preparation() instanceof TablePreparation table && !table.hasOnlyOneText();
+    boolean rows = DataKinds.of(manifest).allowsEqualItems();
     Map<String, Set<String>> labels = new HashMap<>();
     items.forEach(item -> labels.put(item.hash(), new HashSet<>()));
     Set<String> settled = new HashSet<>();

@@ -8,7 +8,6 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
@@ -117,10 +116,7 @@ final class AdditionReader {
         one.cells() == null
             ? new Item.Values(values, lists.size())
             : new Item.Row(new HashMap<>(cells));
-    String own =
-        preparation instanceof TablePreparation table
-            ? cells.get(Objects.toString(table.classColumn()))
-            : null;
+    String own = DataKinds.of(manifest).labelColumn().map(cells::get).orElse(null);
     add(
         name,
         () -> prepare(item),

@@ -3,7 +3,7 @@ package io.trainyard.node.dataset;
 import static io.trainyard.node.dataset.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.Correction;
-import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import java.io.IOException;
@@ -111,7 +111,7 @@ final class CorrectedItems {
   }
 
   private boolean arePieces(List<Found> found) {
-    return items.manifest().preparation() instanceof SoundPreparation
+    return DataKinds.of(items.manifest()).cutsFilesIntoPieces()
         && found.stream().allMatch(one -> one.file().equals(found.get(0).file()));
   }
 

@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.CellParser;
@@ -83,11 +83,7 @@ record LabelTexts(DatasetManifest manifest) {
   private double number(String written, String item) {
     double point = CellParser.of(NumericColumnFormat.DECIMAL_POINT).parse(written.strip());
     double comma = CellParser.of(NumericColumnFormat.DECIMAL_COMMA).parse(written.strip());
-    // 1,250 can be either; tables with decimal commas have semicolons between their cells.
-    boolean commas =
-        written.contains(",")
-            && manifest.preparation() instanceof TablePreparation table
-            && ";".equals(table.delimiter());
+    boolean commas = written.contains(",") && DataKinds.of(manifest).prefersDecimalComma();
     double value = Double.isNaN(point) || (commas && !Double.isNaN(comma)) ? comma : point;
     if (!(Math.abs(value) <= NumberLabel.MAX_VALUE)) {
       throw invalid("label", "The label of %s must be a number, not \"%s\".", item, written);

@@ -5,7 +5,6 @@ import static io.trainyard.node.dataset.VersionErrors.refused;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.VersionChanges;
@@ -112,7 +111,7 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
     if (manifest.synthetic() || parent.name().equals(DatasetName.MNIST)) {
       throw refused("MNIST and the synthetic digits cannot be changed. Add your own data instead.");
     }
-    if (manifest.preparation() instanceof ForecastPreparation) {
+    if (manifest.preparation() != null && manifest.preparation().forecastHorizon() != null) {
       throw refused(
           "The data of a forecast cannot be changed. Add the changed table as a new dataset.");
     }

@@ -8,8 +8,8 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.dataset.StoredVersion;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.VersionInfo;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
@@ -129,10 +129,7 @@ record VersionPacker(
     if (old == null) {
       return null;
     }
-    int column =
-        before.preparation() instanceof TablePreparation table && table.classColumn() != null
-            ? old.columns().indexOf(table.classColumn())
-            : -1;
+    int column = DataKinds.of(before).labelColumn().map(old.columns()::indexOf).orElse(-1);
     int[] numbers = new int[plan.parent().count()];
     int[] kept = {0};
     try (OriginFile file = new OriginFile(scratch)) {
