@@ -1,5 +1,6 @@
 package io.trainyard.contract.score;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     and {@value #GROUPS_UNKNOWN}. Later versions may add codes
  * @param sentence all this in English
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record Improvement(
     String outcome,
     String sinceRunId,
