@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -153,7 +154,7 @@ final class AdditionReader {
             manifest.labels(),
             sink);
     for (String note : found) {
-      java.util.regex.Matcher missing = MISSING_COLUMN.matcher(note);
+      Matcher missing = MISSING_COLUMN.matcher(note);
       if (missing.matches()) {
         throw VersionErrors.refused(
             "%s: %s. New rows need the columns that the dataset is learned from."

@@ -15,6 +15,7 @@ import io.trainyard.data.tags.TagCells;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ record LabelTexts(DatasetManifest manifest) {
     };
   }
 
-  String renamed(String label, java.util.function.UnaryOperator<String> names) {
+  String renamed(String label, UnaryOperator<String> names) {
     return kind() == LabelKind.NUMBER ? label : joined(classes(label).stream().map(names));
   }
 

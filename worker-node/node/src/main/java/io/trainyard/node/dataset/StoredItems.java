@@ -1,6 +1,7 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
@@ -11,6 +12,7 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginPage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,7 @@ final class StoredItems {
   private final DatasetManifest manifest;
   private final Function<String, byte[]> blobs;
   private final VersionItems history;
+  private final Map<Split, DatasetSplit> splits = new EnumMap<>(Split.class);
   private final ChunkCodec codec;
   private final int labelBytes;
   private final @Nullable String[] labels;
@@ -40,6 +44,8 @@ final class StoredItems {
     this.manifest = manifest;
     this.blobs = blobs;
     this.history = new VersionItems(manifest, blobs);
+    Stream.of(Split.values())
+        .forEach(split -> splits.put(split, SplitChunks.of(manifest, split).split()));
     this.codec = CachedChunkSource.codecOf(manifest);
     this.labelBytes = LabelCodec.of(manifest).bytes();
     this.labels = new String[Math.toIntExact(manifest.items())];
@@ -130,10 +136,7 @@ final class StoredItems {
 
   private Chunk chunk(int position) {
     Split split = splitOf(position);
-    List<String> ids =
-        List.of(manifest.training(), manifest.validation(), manifest.test())
-            .get(split.ordinal())
-            .chunks();
+    List<String> ids = Objects.requireNonNull(splits.get(split)).chunks();
     Chunk chunk =
         held.computeIfAbsent(
             ids.get((position - history.position(split, 0)) / codec.itemsPerChunk()),

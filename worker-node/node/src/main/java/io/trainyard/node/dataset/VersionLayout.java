@@ -10,12 +10,15 @@ import io.trainyard.node.dataset.AddedItems.Added;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,7 +31,7 @@ final class VersionLayout implements IndexedItems {
   private final AddedItems added;
   private final DatasetManifest before;
   private final LabelTexts texts;
-  private final List<int[]> splits;
+  private final Map<Split, int[]> splits = new EnumMap<>(Split.class);
   private final int[] sources;
   private final Map<String, Long> classItems = new LinkedHashMap<>();
   private final Map<String, Integer> indices = new HashMap<>();
@@ -39,8 +42,8 @@ final class VersionLayout implements IndexedItems {
     this.added = added;
     this.before = plan.parent().manifest();
     this.texts = new LabelTexts(before);
-    this.splits = Stream.of(Split.values()).map(this::arrange).toList();
-    this.sources = splits.stream().flatMapToInt(Arrays::stream).toArray();
+    Stream.of(Split.values()).forEach(split -> splits.put(split, arrange(split)));
+    this.sources = splits.values().stream().flatMapToInt(Arrays::stream).toArray();
     plan.classes().names().forEach(name -> classItems.put(name, 0L));
     for (int position = 0; position < sources.length; position++) {
       texts.classes(labelText(position)).forEach(name -> classItems.merge(name, 1L, Long::sum));
@@ -76,12 +79,11 @@ final class VersionLayout implements IndexedItems {
   }
 
   int size(Split split) {
-    return splits.get(split.ordinal()).length;
+    return Objects.requireNonNull(splits.get(split)).length;
   }
 
   /** A number for each item, by its position in the parent or its number among the added ones. */
-  IntStream map(
-      java.util.function.IntUnaryOperator ofOld, java.util.function.IntUnaryOperator ofAdded) {
+  IntStream map(IntUnaryOperator ofOld, IntUnaryOperator ofAdded) {
     int count = plan.parent().count();
     return Arrays.stream(sources)
         .map(

@@ -17,6 +17,7 @@ import io.trainyard.node.service.UploadedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +34,7 @@ import java.util.function.Function;
 record VersionMaker(Function<String, DatasetManifest> manifests, Function<String, byte[]> blobs) {
   private static final int MAX_NOTE = 500;
   private static final Set<ImportNote> ABOUT_CLASSES =
-      java.util.EnumSet.of(
+      EnumSet.of(
           ImportNote.CLASSES_ONLY_TESTED,
           ImportNote.CLASS_WITH_ONE_ITEM,
           ImportNote.CLASSES_WITH_ONE_ITEM,

@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.Split;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
 /** Versions of pictures, texts, sounds and recordings. */
@@ -29,9 +31,9 @@ class FileVersionsTest extends VersionsFixture {
   private static byte[] picture(int seed) {
     BufferedImage image = new BufferedImage(40 + seed % 3, 30, BufferedImage.TYPE_INT_RGB);
     image.setRGB(0, 0, 40, 30, new Random(seed).ints(1200).toArray(), 0, 40);
-    java.io.ByteArrayOutputStream bytes = new java.io.ByteArrayOutputStream();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
-      javax.imageio.ImageIO.write(image, "png", bytes);
+      ImageIO.write(image, "png", bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -23,6 +23,7 @@ import io.trainyard.node.store.BlobCompression;
 import io.trainyard.node.store.BlobKind;
 import io.trainyard.node.store.BlobRecord;
 import io.trainyard.node.store.Checksums;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.assertj.core.api.ThrowableAssert;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,7 +173,7 @@ abstract class VersionsFixture {
   }
 
   UploadedFile zip(Map<String, byte[]> files) throws IOException {
-    java.io.ByteArrayOutputStream bytes = new java.io.ByteArrayOutputStream();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       for (var entry : new TreeMap<>(files).entrySet()) {
         zip.putNextEntry(new ZipEntry(entry.getKey()));
@@ -230,8 +232,7 @@ abstract class VersionsFixture {
     return new Addition(part, item, null, null, label);
   }
 
-  static void assertRefused(
-      ErrorCode code, String words, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
+  static void assertRefused(ErrorCode code, String words, ThrowableAssert.ThrowingCallable call) {
     assertThatThrownBy(call)
         .hasMessageContaining(words)
         .isInstanceOfSatisfying(
