@@ -4,8 +4,10 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Words changes to a dataset. Thread-safe. */
@@ -51,5 +53,18 @@ record ChangeTexts(Translations texts) {
   /** Only tags can be empty. */
   String label(String text) {
     return text.isEmpty() ? texts.get("result.item.noTags") : text;
+  }
+
+  /** The keys that label a new item. */
+  String keys(List<String> classes, boolean proposals) {
+    Stream<String> digits =
+        IntStream.range(0, Math.min(LabelMenu.NUMBERED, classes.size()))
+            .mapToObj(at -> (at + 1) + "\u00a0" + classes.get(at));
+    return Stream.of(
+            Stream.of(texts.get("change.keys.accept")).filter(any -> proposals),
+            digits,
+            Stream.of(texts.get("change.keys.leaveOut")))
+        .flatMap(Function.identity())
+        .collect(Collectors.joining(" · "));
   }
 }

@@ -89,6 +89,13 @@ public final class DatasetChanges implements AutoCloseable {
         .orElse(new LabelSet(List.of(), false));
   }
 
+  /** Names the keys that decide about an item of the dataset; empty if it cannot be changed. */
+  public String keysHint() {
+    return versions.get().isEmpty()
+        ? ""
+        : context.texts().get(labels().numbers() ? "change.keys.number" : "change.keys");
+  }
+
   /** Switches to a dataset by its id; an empty one shows none. */
   public void open(String dataset, Optional<String> run) {
     if (!dataset.equals(datasetId) || !run.equals(runId)) {

@@ -10,7 +10,7 @@ import javafx.scene.control.MenuItem;
 
 /** Offers the classes or tags of a dataset, and a label to type. Use it on the JavaFX thread. */
 public final class LabelMenu extends MenuButton {
-  private static final int NUMBERED = 9;
+  static final int NUMBERED = 9;
   private static final String NUMBER = "-?\\d+([.,]\\d+)?";
 
   private final DatasetChanges changes;

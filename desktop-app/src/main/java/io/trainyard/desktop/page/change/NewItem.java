@@ -47,7 +47,11 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     Stream<String> best =
         answer.classes().stream()
             .limit(Proposals.TOP)
-            .map(one -> one.label() + " " + texts.formats().percent(one.probability()));
+            .map(
+                one ->
+                    one.label()
+                        + " "
+                        + texts.formats().percent(one.probability()).replace(' ', '\u00a0'));
     boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
     return Stream.concat(
             best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.slf4j.Logger;
@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /** New items as tiles, or as rows if they have cells. Use it on the JavaFX thread. */
 final class NewItemList extends StackPane {
   private static final Logger LOG = LoggerFactory.getLogger(NewItemList.class);
-  private static final double PICTURE = 128;
+  private static final double PICTURE = 160;
+  private static final double TILE_WIDTH = 238;
   private static final int MAX_COLUMNS = 40;
 
   /** Each tile reads its file. */
@@ -33,7 +34,7 @@ final class NewItemList extends StackPane {
   private final DatasetChanges changes;
   private final PageContext context;
   private final Translations texts;
-  private final ReviewTiles tiles = new ReviewTiles();
+  private final ReviewTiles tiles = new ReviewTiles(TILE_WIDTH);
   private final ScrollPane scroll;
   private final ReviewTable<NewItem> rows;
   private final Button more;
@@ -93,9 +94,7 @@ final class NewItemList extends StackPane {
     applyCss();
     layout();
     if (getChildren().contains(rows)) {
-      rows.requestFocus();
-      rows.getSelectionModel().select(first);
-      rows.scrollTo(first);
+      rows.focus(first);
     } else {
       tiles.focus(Math.min(first, tiles.getChildren().size() - 1));
     }
@@ -121,12 +120,10 @@ final class NewItemList extends StackPane {
     StackPane frame = new StackPane();
     frame.setMinSize(PICTURE, PICTURE);
     frame.setMaxSize(PICTURE, PICTURE);
-    VBox facts =
-        new VBox(
-            2,
-            LabelFactory.wrapped(item.name(), "medium"),
-            LabelFactory.wrapped(item.remark(texts), "caption"));
-    tiles.add(item.review(changes), item.name(), new HBox(10, frame, facts));
+    Label remark = LabelFactory.wrapped(item.remark(texts), "caption");
+    VBox facts = new VBox(2, frame, LabelFactory.caption(item.name()), remark);
+    remark.setManaged(!remark.getText().isEmpty());
+    tiles.add(item.review(changes), item.name(), facts);
     KindView kind = KindViews.of(changes.versions().get().orElseThrow().shown().kind());
     Optional<String> run = changes.runId();
     item.subject()

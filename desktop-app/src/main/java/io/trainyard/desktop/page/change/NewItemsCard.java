@@ -160,13 +160,18 @@ public final class NewItemsCard extends VBox {
     boolean any = !viewModel.items().get().isEmpty();
     int open = viewModel.undecided().size();
     Optional<Exception> failure = viewModel.failure().get();
-    String waiting = changes.runId().isPresent() ? "change.open.proposed" : "change.open";
+    boolean model = changes.runId().isPresent();
+    String waiting =
+        texts.get(
+                model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open)
+            + "\n"
+            + new ChangeTexts(texts).keys(changes.labels().names(draft), model);
     hint.setText(
         proposing
             ? texts.get("change.proposing")
             : failure
                 .map(cause -> FailureMessage.of(texts, cause).happened())
-                .orElse(open > 0 ? texts.get(waiting, open) : texts.get("change.allLabelled")));
+                .orElse(open > 0 ? waiting : texts.get("change.allLabelled")));
     hint.setVisible(any || proposing || failure.isPresent());
     progress.setVisible(proposing);
     retry.setVisible(failure.isPresent());

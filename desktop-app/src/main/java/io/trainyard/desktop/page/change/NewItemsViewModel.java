@@ -55,7 +55,7 @@ final class NewItemsViewModel {
             });
   }
 
-  /** Those that came with labels, then the others, the most useful first. */
+  /** The most useful first, and those that came with labels last. */
   ReadOnlyObjectProperty<List<NewItem>> items() {
     return items.getReadOnlyProperty();
   }
@@ -122,7 +122,7 @@ final class NewItemsViewModel {
             .filter(item -> item.file() == null || !unlabelled.contains(item.file()))
             .map(NewItem::of);
     Stream<NewItem> proposed = proposing.get().isPresent() ? Stream.empty() : proposals(draft);
-    List<NewItem> next = shown ? Stream.concat(labelled, proposed).toList() : List.of();
+    List<NewItem> next = shown ? Stream.concat(proposed, labelled).toList() : List.of();
     if (!next.equals(items.get())) {
       items.set(next);
     }

@@ -38,9 +38,14 @@ public class ReviewTable<T> extends TextTable<T> {
     int at = getSelectionModel().getSelectedIndex();
     if (isFocused() && at >= 0 && review.apply(getItems().get(at)).pressed(key)) {
       key.consume();
-      getSelectionModel().selectNext();
-      scrollTo(Math.max(0, at - 1));
+      focus(Math.min(at + 1, getItems().size() - 1));
     }
+  }
+
+  public void focus(int at) {
+    requestFocus();
+    getSelectionModel().select(at);
+    scrollTo(Math.max(0, at - 2));
   }
 
   public void addButtons(String title) {

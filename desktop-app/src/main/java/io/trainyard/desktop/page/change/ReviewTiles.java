@@ -15,10 +15,11 @@ import javafx.scene.layout.VBox;
  * focus on. Use it on the JavaFX thread.
  */
 public final class ReviewTiles extends FlowPane {
-  private static final double WIDTH = 328;
+  private final double tileWidth;
 
-  public ReviewTiles() {
-    super(8, 8);
+  public ReviewTiles(double tileWidth) {
+    super(2, 8);
+    this.tileWidth = tileWidth;
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
   }
 
@@ -26,7 +27,7 @@ public final class ReviewTiles extends FlowPane {
     VBox tile = new VBox(4, content);
     tile.getChildren().add(new LabelButtons(review, tile::requestFocus));
     tile.getStyleClass().add("review-tile");
-    tile.setPrefWidth(WIDTH);
+    tile.setPrefWidth(tileWidth);
     tile.setFocusTraversable(true);
     tile.setAccessibleText(name);
     tile.setOnMouseClicked(click -> tile.requestFocus());
@@ -40,7 +41,7 @@ public final class ReviewTiles extends FlowPane {
   }
 
   private void pressed(KeyEvent key, Review review, int at) {
-    int columns = Math.max(1, (int) ((getWidth() + getHgap()) / (WIDTH + getHgap())));
+    int columns = Math.max(1, (int) ((getWidth() + getHgap()) / (tileWidth + getHgap())));
     int step =
         switch (key.getCode()) {
           case LEFT -> -1;
@@ -55,7 +56,7 @@ public final class ReviewTiles extends FlowPane {
     }
   }
 
-  void focus(int at) {
+  public void focus(int at) {
     if (at >= 0 && at < getChildren().size()) {
       getChildren().get(at).requestFocus();
       scrollTo(getChildren().get(at));

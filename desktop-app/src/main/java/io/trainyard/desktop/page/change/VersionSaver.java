@@ -5,6 +5,8 @@ import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -12,6 +14,7 @@ import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.ImportNoteTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.util.List;
@@ -106,9 +109,13 @@ final class VersionSaver {
   }
 
   private void train(String runId, DatasetView version) {
+    ClusterSnapshot known = context.connection().snapshot().get();
+    Stream<String> taken = known.runs().stream().map(RunTexts::name);
+    String name =
+        known.run(runId).map(run -> RunNames.ofClone(RunTexts.name(run), taken)).orElse(null);
     CloneRequest request =
         new CloneRequest(
-            null, version.versionName(), null, null, null, null, null, null, null, null);
+            null, version.versionName(), null, null, null, null, null, name, null, null);
     lockDuring(
         context.run(
             texts.get("change.trainAgain"),

@@ -34,6 +34,6 @@ record AssessedItemTexts(Translations texts) {
     Double probability = item.probability();
     return probability == null
         ? label(item.predicted())
-        : item.predicted() + " · " + texts.formats().percent(probability);
+        : item.predicted() + " · " + texts.formats().percent(probability).replace(' ', '\u00a0');
   }
 }

@@ -35,16 +35,13 @@ final class AssessedItemsView extends VBox {
     this.pictures = new AssessedPictures(changes);
     this.rows = new AssessedRows(changes, name);
     head.getChildren().addAll(tools);
-    String keys = " " + changes.context().texts().get("change.keys");
     explanation
         .textProperty()
         .bind(
             Bindings.createStringBinding(
                 () ->
-                    sentence.get()
-                        + (changes.versions().get().isPresent() && getChildren().size() > 1
-                            ? keys
-                            : ""),
+                    (sentence.get() + " " + (getChildren().size() > 1 ? changes.keysHint() : ""))
+                        .strip(),
                 sentence,
                 changes.versions(),
                 getChildren()));
@@ -60,6 +57,15 @@ final class AssessedItemsView extends VBox {
     List<Node> parts = items.isEmpty() ? List.of(head) : List.of(head, drawn ? pictures : rows);
     if (!getChildren().equals(parts)) {
       getChildren().setAll(parts);
+    }
+  }
+
+  void focusFirst() {
+    applyCss();
+    if (getChildren().contains(rows)) {
+      rows.focus(0);
+    } else {
+      pictures.focusFirst();
     }
   }
 }

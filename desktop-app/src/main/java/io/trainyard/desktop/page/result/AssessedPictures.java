@@ -17,14 +17,16 @@ import javafx.scene.layout.VBox;
 
 /** Whole pictures with their file names, answers and similar training pictures. */
 final class AssessedPictures extends ScrollPane {
-  private static final double PICTURE = 128;
+  static final double TILE_WIDTH = 322;
+
+  private static final double PICTURE = 124;
   private static final double TEXT_WIDTH = 178;
 
   private final Translations texts;
   private final AssessedItemTexts words;
   private final PictureTiles tiles;
   private final DatasetChanges changes;
-  private final ReviewTiles pane = new ReviewTiles();
+  private final ReviewTiles pane = new ReviewTiles(TILE_WIDTH);
 
   AssessedPictures(DatasetChanges changes) {
     this.changes = changes;
@@ -45,6 +47,10 @@ final class AssessedPictures extends ScrollPane {
     target.getChildren().clear();
     items.forEach(
         item -> target.add(Review.of(changes, item), words.place(item.place()), tile(item)));
+  }
+
+  void focusFirst() {
+    pane.focus(0);
   }
 
   static boolean areDrawn(List<AssessedItem> items) {

@@ -69,6 +69,11 @@ final class AssessmentCard {
       tabs.put(tab, choice.add(texts.get("result.tab." + word), () -> card.body(content(tab))));
       button(tab).setId("result-" + word);
     }
+    for (Tab list : List.of(Tab.MISTAKES, Tab.DOUBTFUL)) {
+      // The keys then work at once.
+      button(list)
+          .setOnMouseClicked(click -> (list == Tab.MISTAKES ? mistakes : doubtful).focusFirst());
+    }
   }
 
   PanelCard node() {

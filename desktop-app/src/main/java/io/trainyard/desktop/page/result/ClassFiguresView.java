@@ -90,7 +90,7 @@ final class ClassFiguresView {
   private void addMistakes(List<AssessedItem> mistakes) {
     List<AssessedItem> worst = mistakes.stream().limit(MAX_MISTAKES).toList();
     if (AssessedPictures.areDrawn(worst)) {
-      ReviewTiles tiles = new ReviewTiles();
+      ReviewTiles tiles = new ReviewTiles(AssessedPictures.TILE_WIDTH);
       new AssessedPictures(changes).fill(tiles, worst);
       list.addAcross(LabelFactory.strong(texts.get("result.tab.mistakes")), 0);
       list.addAcross(tiles, 0);

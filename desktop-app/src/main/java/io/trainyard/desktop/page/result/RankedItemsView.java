@@ -29,6 +29,10 @@ final class RankedItemsView {
     this.items = new AssessedItemsView(changes, texts.get("result.tab." + key), more);
   }
 
+  void focusFirst() {
+    items.focusFirst();
+  }
+
   Node node() {
     return items;
   }

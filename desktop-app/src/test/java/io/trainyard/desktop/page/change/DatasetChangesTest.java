@@ -7,9 +7,11 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.run.FakeConnection;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
@@ -82,12 +84,14 @@ class DatasetChangesTest {
   @Test
   void trainAgainSavesAndClonesTheRunOntoTheNewVersion() throws Exception {
     own.master.on("/api/v1/runs/a/clone", SampleRuns.run("b", RunState.QUEUED));
+    RunView first = SampleRuns.run("a", RunState.SUCCEEDED, run -> run.put("name", "own-model-1"));
+    own.act(() -> ((FakeConnection) own.changes.context().connection()).setRuns(first));
     own.act(() -> mistake(7).give("b"));
 
     String sent = own.save("#train-again", new VersionAnswer(own.addVersion(), List.of()));
 
     assertThat(sent).contains("\"index\":7", "\"label\":\"b\"");
-    assertThat(own.master.body("/api/v1/runs/a/clone")).contains("own@2");
+    assertThat(own.master.body("/api/v1/runs/a/clone")).contains("own@2", "own-model-2");
     assertThat(own.window.opened()).containsExactly("b");
     assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
   }

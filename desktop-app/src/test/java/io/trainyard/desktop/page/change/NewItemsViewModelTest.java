@@ -57,7 +57,7 @@ class NewItemsViewModelTest {
 
       assertThat(items.items().get())
           .map(NewItem::name)
-          .containsExactly("0.png", "2.png", "3.png", "1.png");
+          .containsExactly("2.png", "3.png", "1.png", "0.png");
       assertThat(own.texts()).contains("Not saved yet: 1 item added");
 
       own.act(() -> items.labelTheRest("c"));

@@ -30,7 +30,7 @@ class PairedAnswersTest {
 
     assertThat(found.sentence())
         .isEqualTo(
-            "It helped: 98 % right, before 86 %, on the 100 items that both were tested on (13 fixed, 1 newly wrong).");
+            "It helped: 98 % right, before 86 %, on the 100 items that both were tested on, by the newest labels (13 fixed, 1 newly wrong).");
     assertThat(found.low()).isCloseTo(0.12 - 1.96 * Math.sqrt(1.5 * 14) / 100, within(1e-9));
     assertThat(compare(classes(100, at -> at < 2), classes(100, at -> at < 14)).outcome())
         .isEqualTo(Improvement.WORSE);
