@@ -6,6 +6,8 @@ from samples import two_kinds
 
 from trainyard import TrainyardError, edited
 
+pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
+
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-be", "cp1252"])
 @pytest.mark.parametrize("delimiter", ",;\t")

@@ -154,11 +154,6 @@ final class ChangeList {
     return List.copyOf(parts.keySet());
   }
 
-  /** The labels that a changed dataset has gained, which may be typing errors. */
-  List<String> newClasses(DatasetView changed) {
-    return changed.labels().stream().filter(name -> !classes.contains(name)).toList();
-  }
-
   VersionRequest request(@Nullable String onto, @Nullable String note) {
     if (corrections.isEmpty() && additions.isEmpty() && renamed.isEmpty()) {
       throw new UsageException(

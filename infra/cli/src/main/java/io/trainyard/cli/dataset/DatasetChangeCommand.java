@@ -26,8 +26,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "change", mixinStandardHelpOptions = true)
 public final class DatasetChangeCommand extends ClusterCommand {
 
-  private static final int SHOWN_CLASSES = 10;
-
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
   @Parameters(paramLabel = "DATASET", descriptionKey = "version")
   private String dataset;
@@ -63,7 +61,7 @@ public final class DatasetChangeCommand extends ClusterCommand {
     VersionRequest request = changes.request(newest.equals(base.id()) ? null : newest, note);
     checkPlaces(base, request);
     VersionAnswer answer = send(base, request, changes.files());
-    context.terminal().printSentences(json, answer, sentences(answer, changes));
+    context.terminal().printSentences(json, answer, sentences(answer));
     return ExitCode.OK;
   }
 
@@ -119,14 +117,10 @@ public final class DatasetChangeCommand extends ClusterCommand {
         conflict);
   }
 
-  private static List<String> sentences(VersionAnswer answer, ChangeList changes) {
+  private static List<String> sentences(VersionAnswer answer) {
     DatasetView made = answer.dataset();
     List<String> text = new ArrayList<>();
     text.add(made.versionName() + " is stored: " + DatasetText.changes(made) + ".");
-    List<String> classes = changes.newClasses(made);
-    if (!classes.isEmpty()) {
-      text.add("New labels: " + Words.some(classes, SHOWN_CLASSES) + ".");
-    }
     text.addAll(answer.notes());
     text.add(
         "`trainyard clone last --dataset "

@@ -86,9 +86,7 @@ class DatasetChangeCommandTest {
             "[{'part':0,'label':'owl'},{'part':1,'label':'cat'}]}")
         .containsSubsequence("filename='5.jpg'", "filename='cat/4.jpg'");
     assertThat(cluster.out())
-        .contains(
-            "digits@2 is stored: 1 corrected, 1 confirmed, 1 left out, 1 added (Checked",
-            "New labels: 0, 1");
+        .contains("digits@2 is stored: 1 corrected, 1 confirmed, 1 left out, 1 added (Checked");
   }
 
   @Test
