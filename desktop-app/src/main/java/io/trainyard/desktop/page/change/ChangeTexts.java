@@ -4,10 +4,9 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.desktop.text.Translations;
-import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Words changes to a dataset. Thread-safe. */
@@ -55,16 +54,20 @@ record ChangeTexts(Translations texts) {
     return text.isEmpty() ? texts.get("result.item.noTags") : text;
   }
 
-  /** The keys that label a new item. */
-  String keys(List<String> classes, boolean proposals) {
+  /**
+   * Names the keys that decide about an item.
+   *
+   * @param others the text keys of those that are no digits
+   */
+  String keys(Map<String, String> byDigit, Stream<String> others) {
     Stream<String> digits =
-        IntStream.range(0, Math.min(LabelMenu.NUMBERED, classes.size()))
-            .mapToObj(at -> (at + 1) + "\u00a0" + classes.get(at));
-    return Stream.of(
-            Stream.of(texts.get("change.keys.accept")).filter(any -> proposals),
-            digits,
-            Stream.of(texts.get("change.keys.leaveOut")))
-        .flatMap(Function.identity())
-        .collect(Collectors.joining(" · "));
+        byDigit.entrySet().stream()
+            .map(
+                key ->
+                    key.getKey()
+                        + (key.getKey().equals(key.getValue()) ? "" : "\u00a0" + key.getValue()));
+    return texts.get(
+        "change.keys",
+        Stream.concat(others.map(texts::get), digits).collect(Collectors.joining(" · ")));
   }
 }

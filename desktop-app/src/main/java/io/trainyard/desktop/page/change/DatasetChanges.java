@@ -40,6 +40,7 @@ public final class DatasetChanges implements AutoCloseable {
   private final InvalidationListener clusterListener = snapshot -> loadAgain();
   private String datasetId = "";
   private Optional<String> runId = Optional.empty();
+  private List<DatasetView> lastLoaded = List.of();
   private boolean loadFailed;
 
   /**
@@ -89,11 +90,30 @@ public final class DatasetChanges implements AutoCloseable {
         .orElse(new LabelSet(List.of(), false));
   }
 
-  /** Names the keys that decide about an item of the dataset; empty if it cannot be changed. */
-  public String keysHint() {
+  /** Names the keys that decide about an item; empty if the dataset cannot be changed. */
+  public String keysHint(boolean stored) {
+    boolean proposes = runId.isPresent() && !(stored && labels().numbers());
+    Stream<String> keys =
+        Stream.of(
+                proposes ? "change.keys.accept" : "",
+                stored ? "change.keys.keep" : "",
+                "change.keys.leaveOut")
+            .filter(key -> !key.isEmpty());
     return versions.get().isEmpty()
         ? ""
-        : context.texts().get(labels().numbers() ? "change.keys.number" : "change.keys");
+        : new ChangeTexts(context.texts()).keys(labels().byDigit(draft.get()), keys);
+  }
+
+  /**
+   * The version of a dataset that has unsaved changes, or else the given one. Changes so stay in
+   * view when someone else saves a version.
+   */
+  public String withUnsavedChanges(String dataset) {
+    List<String> ids = lastLoaded.stream().map(DatasetView::id).toList();
+    return ids.stream()
+        .filter(id -> ids.contains(dataset) && stored(id).changesAnything())
+        .findFirst()
+        .orElse(dataset);
   }
 
   /** Switches to a dataset by its id; an empty one shows none. */
@@ -123,6 +143,7 @@ public final class DatasetChanges implements AutoCloseable {
 
   private void loaded(String asked, List<DatasetView> all, Runnable then) {
     if (asked.equals(datasetId)) {
+      lastLoaded = all;
       versions.set(
           all.stream()
               .filter(one -> one.id().equals(asked) && canChange(one))

@@ -86,8 +86,8 @@ public record Draft(
         || decisions.values().stream().anyMatch(one -> one.subject().stored() || one.adds());
   }
 
-  public boolean hasNewItems() {
-    return !unlabelled.isEmpty() || decisions.values().stream().anyMatch(Decision::adds);
+  public boolean addsItems() {
+    return decisions.values().stream().anyMatch(Decision::adds);
   }
 
   VersionChanges summary() {

@@ -10,7 +10,6 @@ import javafx.scene.control.MenuItem;
 
 /** Offers the classes or tags of a dataset, and a label to type. Use it on the JavaFX thread. */
 public final class LabelMenu extends MenuButton {
-  static final int NUMBERED = 9;
   private static final String NUMBER = "-?\\d+([.,]\\d+)?";
 
   private final DatasetChanges changes;
@@ -40,8 +39,7 @@ public final class LabelMenu extends MenuButton {
     List<String> names = labels.names(changes.draft().get());
     getItems().clear();
     for (String name : names) {
-      int number = getItems().size() + 1;
-      CheckMenuItem item = new CheckMenuItem((number <= NUMBERED ? number + "   " : "") + name);
+      CheckMenuItem item = new CheckMenuItem(name);
       item.setMnemonicParsing(false);
       item.setSelected(labels.tags() && labels.parts(current.get()).contains(name));
       item.setOnAction(event -> give.accept(labels.picked(current.get(), name)));

@@ -4,6 +4,8 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.TagLabel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +47,18 @@ record LabelSet(List<String> stored, boolean tags) {
       now.add(name);
     }
     return String.join(TagLabel.JOINER, now);
+  }
+
+  /** The classes by the digits that give them. Classes that are digits keep their own. */
+  Map<String, String> byDigit(Draft draft) {
+    List<String> names = names(draft);
+    boolean digits = names.stream().anyMatch(name -> name.matches("\\d"));
+    Map<String, String> keys = new TreeMap<>();
+    for (int at = 0; at < names.size(); at++) {
+      keys.put(digits ? names.get(at) : String.valueOf(at + 1), names.get(at));
+    }
+    keys.keySet().removeIf(key -> !key.matches("\\d"));
+    return keys;
   }
 
   /** The classes or tags with their new names, then those that the user has made up. */

@@ -50,7 +50,7 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
             .map(
                 one ->
                     one.label()
-                        + " "
+                        + ": "
                         + texts.formats().percent(one.probability()).replace(' ', '\u00a0'));
     boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
     return Stream.concat(

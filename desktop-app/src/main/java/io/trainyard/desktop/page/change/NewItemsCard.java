@@ -165,7 +165,7 @@ public final class NewItemsCard extends VBox {
         texts.get(
                 model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open)
             + "\n"
-            + new ChangeTexts(texts).keys(changes.labels().names(draft), model);
+            + changes.keysHint(/* stored= */ false);
     hint.setText(
         proposing
             ? texts.get("change.proposing")

@@ -5,6 +5,7 @@ import io.trainyard.client.Proposals;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 /** Asks a model about files without labels. Its calls block. */
 final class Proposer {
   private static final int TEXT_BYTES = 1000;
-  private static final Pattern NO_LABEL = Pattern.compile("(?i)\\s*(\\?|-|n/?a|nan|null)?\\s*");
 
   private final ModelsClient models;
   private final String runId;
@@ -69,7 +68,7 @@ final class Proposer {
     new FileBatches(
             batch ->
                 models
-                    .predictPictures(runId, batch, Invert.NO, Fit.AUTO, Proposals.TOP)
+                    .predictPictures(runId, batch, Invert.AUTO, Fit.AUTO, Proposals.TOP)
                     .predictions(),
             texts)
         .answer(
@@ -110,10 +109,15 @@ final class Proposer {
     List<Map<String, String>> rows = rows(file, progress);
     Optional<String> column = KindViews.itemsOf(models.inputs(runId).anyPreparation()).labelName();
     Predicate<Map<String, String>> labelled =
-        row -> column.map(row::get).filter(this::isLabel).isPresent();
+        row ->
+            column
+                .map(row::get)
+                .filter(cell -> !GapWords.isNoLabel(cell, dataset.labels()))
+                .isPresent();
     int count = (int) rows.stream().filter(labelled).count();
-    if (count == rows.size()) {
-      return new Content(count, List.of());
+    // Beside rows with tags, an empty cell means an item without tags.
+    if (count == rows.size() || (count > 0 && dataset.tagLabel() != null)) {
+      return new Content(rows.size(), List.of());
     }
     List<ItemPrediction> answers =
         models.predictTable(runId, file, Proposals.TOP, progress::reportBytes).predictions();
@@ -131,10 +135,6 @@ final class Proposer {
                         answers.get(at),
                         rows.get(at)))
             .toList());
-  }
-
-  private boolean isLabel(String cell) {
-    return dataset.labels().contains(cell) || !NO_LABEL.matcher(cell).matches();
   }
 
   /** The user's own cells, as the master has read them. */

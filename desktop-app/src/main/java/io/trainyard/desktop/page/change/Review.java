@@ -67,17 +67,17 @@ public record Review(
       return false;
     }
     KeyCode code = key.getCode();
-    List<String> names = changes.labels().names(changes.draft().get());
     // The name of a key of the number pad ends with its digit, too.
-    int digit = code.isDigitKey() ? code.getName().charAt(code.getName().length() - 1) - '1' : -1;
+    String digit = code.isDigitKey() ? code.getName().substring(code.getName().length() - 1) : "";
+    String name = changes.labels().byDigit(changes.draft().get()).get(digit);
     if (code == KeyCode.ENTER) {
       proposal().filter(any -> decision().isEmpty()).ifPresent(this::give);
     } else if (code == KeyCode.K && subject.stored()) {
       decide(Decision.Action.CONFIRM);
     } else if (code == KeyCode.DELETE || code == KeyCode.BACK_SPACE) {
       decide(Decision.Action.LEAVE_OUT);
-    } else if (digit >= 0 && digit < names.size()) {
-      give(changes.labels().picked(current(), names.get(digit)));
+    } else if (name != null) {
+      give(changes.labels().picked(current(), name));
       // An item may need several tags.
       return !changes.labels().tags();
     } else {

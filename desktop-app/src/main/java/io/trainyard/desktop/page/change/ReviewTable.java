@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.desktop.control.TextTable;
 import io.trainyard.desktop.theme.StyleSheets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * selection on. Use it on the JavaFX thread.
  */
 public class ReviewTable<T> extends TextTable<T> {
-  private static final double BUTTONS_WIDTH = 320;
+  private static final double BUTTONS_WIDTH = 230;
+  private static final double LETTER_WIDTH = 7;
+  private static final int MAX_LETTERS = 20;
 
   private final DatasetChanges changes;
   private final Function<T, Review> review;
@@ -54,7 +57,13 @@ public class ReviewTable<T> extends TextTable<T> {
     column.setCellFactory(of -> new ButtonsCell());
     column.setSortable(false);
     column.setReorderable(false);
-    column.setPrefWidth(BUTTONS_WIDTH);
+    int letters =
+        getItems().stream()
+            .map(review)
+            .mapToInt(one -> Objects.toString(one.answer(), "").length())
+            .max()
+            .orElse(0);
+    column.setPrefWidth(BUTTONS_WIDTH + LETTER_WIDTH * Math.min(MAX_LETTERS, letters));
     column.visibleProperty().bind(changes.versions().map(Optional::isPresent));
     getColumns().add(column);
   }

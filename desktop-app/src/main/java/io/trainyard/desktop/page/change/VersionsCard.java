@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
@@ -8,10 +9,12 @@ import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.material2.Material2AL;
 
 /** The versions of a dataset with what each has changed, and its classes to rename or merge. */
 public final class VersionsCard extends VBox {
@@ -19,8 +22,15 @@ public final class VersionsCard extends VBox {
 
   private final DatasetChanges changes;
   private final Translations texts;
+  private final Runnable addItems;
 
-  public VersionsCard(DatasetChanges changes) {
+  /**
+   * Creates the card.
+   *
+   * @param addItems opens the place where the user adds items
+   */
+  public VersionsCard(DatasetChanges changes, Runnable addItems) {
+    this.addItems = addItems;
     this.changes = changes;
     this.texts = changes.context().texts();
     setId("versions");
@@ -35,7 +45,9 @@ public final class VersionsCard extends VBox {
 
   private Node card(DatasetChanges.Versions versions) {
     TitledCard card = new TitledCard(texts.get("change.versions"));
-    card.note().setText(texts.get("change.dropHint"));
+    Button add = Buttons.of(Material2AL.ADD, texts.get("change.newItems"), addItems);
+    add.getStyleClass().add("small");
+    card.withAction(add);
     for (DatasetView version : versions.all()) {
       Label name = LabelFactory.strong(version.versionName());
       name.setMinWidth(USE_PREF_SIZE);

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
@@ -80,28 +81,38 @@ final class DatasetDetailsCard {
         .filter(number -> !KindViews.of(dataset.view().kind()).forecasts())
         .ifPresent(number -> add(List.of(datasetTexts.range(number))));
     add(datasetTexts.storedNotes(dataset.view()));
-    Button remove =
-        Buttons.of(
-            Material2AL.DELETE_OUTLINE,
-            texts.get("datasets.removeIt"),
-            () -> confirmRemoval(dataset));
-    remove.getStyleClass().add("quiet");
-    buttons.getChildren().addAll(LabelFactory.spacer(), remove);
+    DatasetView view = dataset.view();
+    buttons.getChildren().add(LabelFactory.spacer());
+    if (view.version() == null) {
+      addRemoval(texts.get("datasets.removeIt"), dataset.name(), view.id());
+    } else {
+      addRemoval(
+          texts.get("datasets.removeVersion", view.versionNumber()), view.versionName(), view.id());
+      addRemoval(texts.get("datasets.removeAll"), view.name(), view.name());
+    }
   }
 
-  private void confirmRemoval(DatasetEntry.Stored dataset) {
+  /**
+   * Adds a button that asks, and then deletes.
+   *
+   * @param reference an id means one version, a name all of them
+   */
+  private void addRemoval(String title, String name, String reference) {
+    Button remove =
+        Buttons.of(Material2AL.DELETE_OUTLINE, title, () -> confirmRemoval(title, name, reference));
+    remove.getStyleClass().add("quiet");
+    buttons.getChildren().add(remove);
+  }
+
+  private void confirmRemoval(String title, String name, String reference) {
     Alert question =
-        ConfirmationDialogs.question(
-            texts,
-            texts.get("datasets.removeIt"),
-            texts.get("datasets.removeSure", dataset.name()),
-            texts.get("datasets.removeIt"));
+        ConfirmationDialogs.question(texts, title, texts.get("datasets.removeSure", name), title);
     question.initOwner(node.getScene().getWindow());
     question.setHeaderText(null);
     question
         .showAndWait()
         .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> viewModel.remove(dataset));
+        .ifPresent(yes -> viewModel.remove(name, reference));
   }
 
   private void showFailed(DatasetEntry.Failed failed) {

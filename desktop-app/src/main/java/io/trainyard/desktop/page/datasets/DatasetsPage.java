@@ -18,6 +18,7 @@ import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Insets;
@@ -59,6 +60,7 @@ public final class DatasetsPage extends TitledPage {
   private final NewItemsCard newItems;
   private final VersionsCard versions;
   private final Timeline refreshTimer = new Timeline();
+  private boolean adding;
 
   public DatasetsPage(PageContext context) {
     this(context, DatasetApi.of(context.connection()));
@@ -80,7 +82,7 @@ public final class DatasetsPage extends TitledPage {
     this.trainBar = new TrainBar(context, previewViewModel);
     this.changes = new DatasetChanges(context);
     this.newItems = new NewItemsCard(changes);
-    this.versions = new VersionsCard(changes);
+    this.versions = new VersionsCard(changes, this::openNewItems);
     DataChooser chooser = new DataChooser(context);
     this.actions =
         List.of(
@@ -102,8 +104,7 @@ public final class DatasetsPage extends TitledPage {
     VBox right = new VBox(12, scroll, new ChangeBar(changes, node), trainBar);
     newItems.setMinHeight(NEW_ITEMS_HEIGHT);
     newItems.setPrefHeight(NEW_ITEMS_HEIGHT);
-    newItems.setActive(true);
-    newItems.takeDropsOn(cards, () -> scroll.setVvalue(0));
+    newItems.takeDropsOn(cards, this::openNewItems);
     HBox.setHgrow(right, Priority.ALWAYS);
     right.setPrefWidth(600);
     right.setMinWidth(0);
@@ -124,9 +125,11 @@ public final class DatasetsPage extends TitledPage {
             (o, before, now) -> {
               if (!before.map(DatasetEntry::key).equals(now.map(DatasetEntry::key))) {
                 scroll.setVvalue(0);
+                adding = false;
               }
               showSelected();
             });
+    changes.versions().addListener((o, before, now) -> showSelected());
     changes.draft().addListener((o, before, now) -> showSelected());
     viewModel.loaded().addListener((o, before, now) -> showSelected());
     viewModel.samples().addListener((o, before, now) -> showSelected());
@@ -142,12 +145,21 @@ public final class DatasetsPage extends TitledPage {
 
   private void refresh() {
     viewModel.refresh();
-    trainBar.refresh();
+    showSelected();
+  }
+
+  private void openNewItems() {
+    adding = true;
+    showSelected();
+    scroll.setVvalue(0);
   }
 
   private void showSelected() {
     DatasetEntry entry = viewModel.selected().get().orElse(null);
-    String id = entry instanceof DatasetEntry.Stored stored ? stored.view().id() : "";
+    String id =
+        entry instanceof DatasetEntry.Stored stored
+            ? changes.withUnsavedChanges(stored.view().id())
+            : "";
     changes.open(id, newestModelOf(id));
     trainBar.show(entry);
     if (changes.draft().get().changesAnything()) {
@@ -159,6 +171,8 @@ public final class DatasetsPage extends TitledPage {
     if (!cards.getChildren().equals(shown)) {
       cards.getChildren().setAll(shown);
     }
+    newItems.setActive(
+        refreshTimer.getStatus() == Animation.Status.RUNNING && shown.contains(newItems));
   }
 
   private List<Node> cardsOf(DatasetEntry entry) {
@@ -169,7 +183,7 @@ public final class DatasetsPage extends TitledPage {
     details.show(entry);
     if (entry instanceof DatasetEntry.Stored dataset) {
       showItems(dataset);
-      return changes.draft().get().hasNewItems()
+      return adding || changes.draft().get().addsItems()
           ? List.of(newItems, items, versions, details.node())
           : List.of(items, versions, details.node());
     }
@@ -243,6 +257,7 @@ public final class DatasetsPage extends TitledPage {
 
   @Override
   public void onHidden() {
+    newItems.setActive(false);
     refreshTimer.stop();
   }
 

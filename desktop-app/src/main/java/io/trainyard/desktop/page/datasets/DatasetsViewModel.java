@@ -304,9 +304,8 @@ final class DatasetsViewModel {
   }
 
   /** Deletes a dataset. Fails and names the run if a run still uses it. */
-  void remove(DatasetEntry.Stored entry) {
-    String what = texts.get("datasets.remove", entry.name());
-    runAndReload(what, () -> api.remove(entry.view().id()));
+  void remove(String name, String reference) {
+    runAndReload(texts.get("datasets.remove", name), () -> api.remove(reference));
   }
 
   private void runAndReload(String what, Runnable call) {

@@ -152,11 +152,6 @@ final class TrainBar extends VBox {
     showUnknown("datasets.chosenLater");
   }
 
-  /** Asks again if the last request has failed, as it may while the master is busy. */
-  void refresh() {
-    show(entry);
-  }
-
   private void ifAsked(Object content, Runnable show) {
     if (content.equals(askedFor)) {
       show.run();

@@ -40,10 +40,15 @@ final class AssessedItemsView extends VBox {
         .bind(
             Bindings.createStringBinding(
                 () ->
-                    (sentence.get() + " " + (getChildren().size() > 1 ? changes.keysHint() : ""))
+                    (sentence.get()
+                            + "\n"
+                            + (getChildren().size() > 1
+                                ? changes.keysHint(/* stored= */ true)
+                                : ""))
                         .strip(),
                 sentence,
                 changes.versions(),
+                changes.draft(),
                 getChildren()));
     setVgrow(pictures, Priority.ALWAYS);
     setVgrow(rows, Priority.ALWAYS);

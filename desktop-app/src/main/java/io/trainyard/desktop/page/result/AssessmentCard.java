@@ -71,8 +71,7 @@ final class AssessmentCard {
     }
     for (Tab list : List.of(Tab.MISTAKES, Tab.DOUBTFUL)) {
       // The keys then work at once.
-      button(list)
-          .setOnMouseClicked(click -> (list == Tab.MISTAKES ? mistakes : doubtful).focusFirst());
+      button(list).setOnAction(event -> (list == Tab.MISTAKES ? mistakes : doubtful).focusFirst());
     }
   }
 

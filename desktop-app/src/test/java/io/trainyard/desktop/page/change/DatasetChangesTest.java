@@ -117,6 +117,17 @@ class DatasetChangesTest {
   }
 
   @Test
+  void changesStayInViewWhenSomeoneElseSavesAVersion() throws Exception {
+    own.act(() -> mistake(7).give("b"));
+    own.addVersion();
+    own.act(() -> own.changes.load(() -> {}));
+
+    assertThat(own.changes.withUnsavedChanges("id2")).isEqualTo("id");
+    own.act(own.changes::undo);
+    assertThat(own.changes.withUnsavedChanges("id2")).isEqualTo("id2");
+  }
+
+  @Test
   void aRefusalKeepsTheChanges() throws Exception {
     own.act(() -> mistake(7).give("b"));
 

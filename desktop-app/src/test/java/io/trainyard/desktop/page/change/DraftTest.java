@@ -44,6 +44,14 @@ class DraftTest {
   }
 
   @Test
+  void aClassThatIsADigitHasItsOwnKey() {
+    assertThat(new LabelSet(List.of("0", "1"), false).byDigit(Draft.EMPTY))
+        .isEqualTo(Map.of("0", "0", "1", "1"));
+    assertThat(CLASSES.byDigit(Draft.EMPTY))
+        .isEqualTo(Map.of("1", "glass", "2", "metal", "3", "paper"));
+  }
+
+  @Test
   void mergedTagsCountOnce() {
     Draft draft = Draft.EMPTY.with(List.of(Decision.label(stored(1), "red|big")));
 

@@ -335,7 +335,10 @@ class DatasetsViewModelTest {
     await().until(() -> viewModel.selected().get().isPresent());
 
     inWindow(
-        () -> viewModel.remove((DatasetEntry.Stored) viewModel.selected().get().orElseThrow()));
+        () ->
+            viewModel.remove(
+                "own",
+                ((DatasetEntry.Stored) viewModel.selected().get().orElseThrow()).view().id()));
 
     await().until(() -> !failures.isEmpty());
     assertThat(failures).containsExactly("Delete mnist: It is used by run-7.");

@@ -2,8 +2,8 @@ package io.trainyard.data.series;
 
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.SeriesSource;
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.staging.ItemStaging.DestinationSplit;
-import io.trainyard.data.table.cell.GapWords;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.cell.WordIndex;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.trainyard.data.tags;
 
 import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.data.table.cell.GapWords;
+import io.trainyard.contract.internal.text.GapWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

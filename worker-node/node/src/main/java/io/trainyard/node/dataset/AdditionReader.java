@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ItemContent;
@@ -247,7 +248,9 @@ final class AdditionReader {
       String label =
           one.label() != null || labelColumn == null ? one.label() : cells.get(labelColumn.index());
       if (one.item() == null
-          && (label == null || (label.isBlank() && preparation.tagLabel() == null))) {
+          && (label == null
+              || (GapWords.isNoLabel(label, manifest.labels())
+                  && preparation.tagLabel() == null))) {
         unlabelled++;
         return;
       }

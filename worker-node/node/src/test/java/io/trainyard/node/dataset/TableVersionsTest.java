@@ -60,8 +60,13 @@ class TableVersionsTest extends VersionsFixture {
     change(correct(line(2, "label", "cat")));
     String grown =
         table(
-            94,
-            row -> row == 93 ? "" : row > 90 ? "dog" : List.of("ant", "bee", "cat").get(row % 3));
+            95,
+            row ->
+                row == 94
+                    ? "NA"
+                    : row == 93
+                        ? ""
+                        : row > 90 ? "dog" : List.of("ant", "bee", "cat").get(row % 3));
 
     StoredItems third = change(add(), text("more.csv", grown));
 
@@ -72,7 +77,7 @@ class TableVersionsTest extends VersionsFixture {
         .containsEntry("more.csv94", "dog");
     assertThat(notes)
         .containsExactly(
-            ImportNote.ADDED_WITHOUT_LABEL.sentence(1),
+            ImportNote.ADDED_WITHOUT_LABEL.sentence(2),
             "New classes: dog.",
             ImportNote.ADDED_COPIES_DIFFER.sentence(1));
     assertRefused(

@@ -1,5 +1,6 @@
 package io.trainyard.data.table.cell;
 
+import io.trainyard.contract.internal.text.GapWords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.trainyard.data.table.cell;
 
+import io.trainyard.contract.internal.text.GapWords;
+
 /** What a single cell looks like, without knowledge of its column. */
 public enum CellKind {
   EMPTY,

@@ -1,8 +1,8 @@
 package io.trainyard.data.table.column;
 
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.cell.DateCells;
-import io.trainyard.data.table.cell.GapWords;
 import io.trainyard.data.table.cell.NumberCells;
 import io.trainyard.data.table.cell.YesNoCells;
 import java.util.List;

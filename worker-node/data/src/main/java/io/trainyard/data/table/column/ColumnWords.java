@@ -1,8 +1,8 @@
 package io.trainyard.data.table.column;
 
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.table.cell.CategoryCells;
 import io.trainyard.data.table.cell.CellParser;
-import io.trainyard.data.table.cell.GapWords;
 import io.trainyard.data.table.cell.WordIndex;
 import java.util.ArrayList;
 import java.util.Comparator;

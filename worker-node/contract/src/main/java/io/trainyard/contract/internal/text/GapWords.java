@@ -1,12 +1,13 @@
-package io.trainyard.data.table.cell;
+package io.trainyard.contract.internal.text;
 
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 
 /** Words that programs and people write where a value is missing. */
 public final class GapWords {
   private static final int MAX_LENGTH = 13;
-  static final Set<String> CERTAIN =
+  public static final Set<String> CERTAIN =
       Set.of(
           "na",
           "n/a",
@@ -37,7 +38,7 @@ public final class GapWords {
           "1.#ind",
           "-1.#ind",
           "1.#qnan");
-  static final Set<String> POSSIBLE =
+  public static final Set<String> POSSIBLE =
       Set.of(
           "none",
           "nil",
@@ -66,6 +67,11 @@ public final class GapWords {
   /** Whether the text means a missing value among numbers, but may be a value among words. */
   public static boolean isPossible(CharSequence text) {
     return isIn(POSSIBLE, text);
+  }
+
+  /** Whether a cell that is added to a dataset with these classes has no label. */
+  public static boolean isNoLabel(String cell, Collection<String> classes) {
+    return cell.isBlank() || (isCertain(cell.strip()) && !classes.contains(cell.strip()));
   }
 
   private static boolean isIn(Set<String> words, CharSequence text) {
