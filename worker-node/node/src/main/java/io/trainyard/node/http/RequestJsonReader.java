@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.AllowedRequestFields;
@@ -118,6 +119,15 @@ public final class RequestJsonReader {
     Class<?> object = type;
     for (String name : path.subList(0, path.size() - 1)) {
       object = typeOf(name, object);
+    }
+    if (type == VersionRequest.class) {
+      return switch (path.get(path.size() - 1)) {
+        case "index", "line", "part" -> "a whole number";
+        case "corrections", "additions" -> "a list of objects";
+        case "classes", "cells" -> "an object with texts";
+        case "values" -> "a list of lists of numbers";
+        default -> "a text";
+      };
     }
     // Objects without their own record contain only texts.
     return object.isRecord() ? allowed(path.get(path.size() - 1)) : "a text";

@@ -79,4 +79,12 @@ class VersionRouteTest {
     }
     assertThat(node.receivedRequests()).isEmpty();
   }
+
+  @Test
+  void saysWhatIsWrongWithAValue() throws Exception {
+    assertThat(node.post(PATH, "{\"corrections\": [{\"line\": \"x\"}]}").body())
+        .contains("corrections.line must be a whole number");
+    assertThat(send(new MultipartBody().field("changes", " ".repeat(5000) + "{}")).body())
+        .contains("at most 4,096 bytes");
+  }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.http.upload;
 
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 
+import io.netty.handler.codec.DecoderException;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -59,7 +60,8 @@ public final class BodyFileWriter {
    * Saves the files of a multipart body; fails at the first unexpected one. Resumes the request.
    */
   public Future<Void> writeParts(PartFiles files) {
-    request.exceptionHandler(this::fail);
+    request.exceptionHandler(
+        failure -> fail(failure instanceof DecoderException ? unreadableForm(failure) : failure));
     request.uploadHandler(part -> receivePart(part, files));
     request.endHandler(end -> completeWithFiles());
     request.resume();
@@ -170,6 +172,13 @@ public final class BodyFileWriter {
 
   private void fail(Throwable failure) {
     done.tryFail(failure);
+  }
+
+  private static TrainyardException unreadableForm(Throwable failure) {
+    return new TrainyardException(
+        INVALID_REQUEST,
+        "The form cannot be read. A field can have at most 4,096 bytes; only a file can be longer.",
+        failure);
   }
 
   private static TrainyardException diskFailure(Throwable failure) {
