@@ -15,6 +15,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.material2.Material2AL;
+import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The buttons that decide about one item; afterwards, the decision and Undo. It is empty if the
@@ -74,7 +75,10 @@ final class LabelButtons extends HBox {
     Label state =
         LabelFactory.of(new ChangeTexts(texts).of(decision), out ? "muted" : "success-text");
     state.getStyleClass().add("decision");
-    Button undo = small(Buttons.of(texts.get("change.undo"), () -> act(review::takeBack)), "quiet");
+    Button undo =
+        small(
+            Buttons.icon(Material2MZ.UNDO, texts.get("change.undo"), () -> act(review::takeBack)),
+            "undo");
     boolean ownLabels = decision.adds() && decision.label() == null;
     return ownLabels ? List.of(state, undo) : List.of(state, undo, other);
   }

@@ -17,7 +17,9 @@ import java.util.Optional;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -34,6 +36,9 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
  * model.
  */
 final class RunViews extends VBox implements AutoCloseable {
+  /** In a narrower window, the German tabs leave no room for the text of the last button. */
+  private static final double WIDTH_FOR_WORDS = 1120;
+
   private final CardTabs tabs = new CardTabs();
   private final StackPane views = new StackPane();
   private final DatasetChanges changes;
@@ -118,6 +123,17 @@ final class RunViews extends VBox implements AutoCloseable {
     Button report =
         Buttons.of(Material2OutlinedAL.DESCRIPTION, texts.get("run.report"), files::saveReport);
     report.setId("run-report");
+    report
+        .contentDisplayProperty()
+        .bind(
+            sceneProperty()
+                .flatMap(Scene::widthProperty)
+                .map(
+                    width ->
+                        width.doubleValue() < WIDTH_FOR_WORDS
+                            ? ContentDisplay.GRAPHIC_ONLY
+                            : ContentDisplay.LEFT)
+                .orElse(ContentDisplay.LEFT));
     report.setTooltip(new Tooltip(texts.get("run.report.hint")));
     return LabelFactory.line(8, saveModel, report);
   }
