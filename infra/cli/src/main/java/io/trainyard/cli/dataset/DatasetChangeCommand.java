@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 public final class DatasetChangeCommand extends ClusterCommand {
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
-  @Parameters(paramLabel = "DATASET", descriptionKey = "version")
+  @Parameters(paramLabel = "DATASET", descriptionKey = "base")
   private String dataset;
 
   @Option(names = "--corrections", paramLabel = "CSV")
