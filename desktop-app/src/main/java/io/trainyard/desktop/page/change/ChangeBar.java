@@ -30,6 +30,7 @@ public final class ChangeBar extends VBox {
       new KeyCodeCombination(KeyCode.Z, KeyCombination.SHORTCUT_DOWN);
 
   private final DatasetChanges changes;
+  private final boolean savesOnly;
   private final VersionSaver saver;
   private final Translations texts;
   private final Label summary = LabelFactory.wrapped("", "medium");
@@ -45,8 +46,11 @@ public final class ChangeBar extends VBox {
    * Creates the bar.
    *
    * @param page in which Ctrl+Z is Undo
+   * @param savesOnly whether it offers to save without training. The page of a model would then go
+   *     on showing the earlier version
    */
-  public ChangeBar(DatasetChanges changes, Node page) {
+  public ChangeBar(DatasetChanges changes, Node page, boolean savesOnly) {
+    this.savesOnly = savesOnly;
     this.changes = changes;
     this.saver = new VersionSaver(changes);
     this.texts = changes.context().texts();
@@ -77,7 +81,7 @@ public final class ChangeBar extends VBox {
     remedy.setId("resolve-conflict");
     Stream.of(this, problemLine, remedy, discard, save, train)
         .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
-    disableProperty().bind(changes.locked());
+    disableProperty().bind(saver.busy());
     getStyleClass().add("change-bar");
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
     setMinHeight(USE_PREF_SIZE);
@@ -109,7 +113,8 @@ public final class ChangeBar extends VBox {
                 .map(one -> texts.get("change.untrained", one.versionNumber(), words.of(one)))
                 .orElse(texts.get("change.none")));
     undo.setDisable(!changes.canUndo());
-    Stream.of(discard, save).forEach(button -> button.setVisible(changed));
+    discard.setVisible(changed);
+    save.setVisible(changed && savesOnly);
     train.setVisible(changes.runId().isPresent() && (changed || untrained.isPresent()));
     showObstacle(saver.obstacle().get());
   }

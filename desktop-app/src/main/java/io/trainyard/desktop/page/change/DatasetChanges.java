@@ -9,15 +9,17 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import java.net.HttpURLConnection;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +30,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class DatasetChanges implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatasetChanges.class);
-  private static final int MAX_UNDO = 200;
+  private static final int MAX_UNDO = 100;
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<Optional<Versions>> versions =
       new ReadOnlyObjectWrapper<>(Optional.empty());
   private final ReadOnlyObjectWrapper<Draft> draft = new ReadOnlyObjectWrapper<>(Draft.EMPTY);
-  private final ReadOnlyBooleanWrapper locked = new ReadOnlyBooleanWrapper();
   private final Deque<Draft> earlier = new ArrayDeque<>();
   private final InvalidationListener settingsListener = settings -> readDraft();
   private final InvalidationListener clusterListener = snapshot -> loadAgain();
@@ -42,6 +43,9 @@ public final class DatasetChanges implements AutoCloseable {
   private Optional<String> runId = Optional.empty();
   private List<DatasetView> lastLoaded = List.of();
   private boolean loadFailed;
+
+  /** What waits for the versions; null once it is known whether there are any. */
+  private @Nullable List<Runnable> waiting;
 
   /**
    * The shown version of a dataset among all.
@@ -67,11 +71,6 @@ public final class DatasetChanges implements AutoCloseable {
 
   public ReadOnlyObjectProperty<Draft> draft() {
     return draft.getReadOnlyProperty();
-  }
-
-  /** True while the changes are being saved: a further one would get lost. */
-  ReadOnlyBooleanWrapper locked() {
-    return locked;
   }
 
   public PageContext context() {
@@ -111,7 +110,10 @@ public final class DatasetChanges implements AutoCloseable {
   public String withUnsavedChanges(String dataset) {
     List<String> ids = lastLoaded.stream().map(DatasetView::id).toList();
     return ids.stream()
-        .filter(id -> ids.contains(dataset) && stored(id).changesAnything())
+        .filter(
+            id ->
+                ids.contains(dataset)
+                    && (stored(id).changesAnything() || (id.equals(datasetId) && canUndo())))
         .findFirst()
         .orElse(dataset);
   }
@@ -122,6 +124,7 @@ public final class DatasetChanges implements AutoCloseable {
       datasetId = dataset;
       runId = run;
       earlier.clear();
+      waiting = dataset.isEmpty() ? null : new ArrayList<>();
       versions.set(Optional.empty());
       readDraft();
       load(() -> {});
@@ -149,8 +152,24 @@ public final class DatasetChanges implements AutoCloseable {
               .filter(one -> one.id().equals(asked) && canChange(one))
               .findFirst()
               .map(shown -> new Versions(shown, all)));
+      settle();
       then.run();
     }
+  }
+
+  /** Runs an action as soon as it is known whether the dataset can be changed. */
+  void whenLoaded(Runnable action) {
+    if (waiting == null) {
+      action.run();
+    } else {
+      waiting.add(action);
+    }
+  }
+
+  private void settle() {
+    List<Runnable> actions = Objects.requireNonNullElse(waiting, List.of());
+    waiting = null;
+    actions.forEach(Runnable::run);
   }
 
   private static boolean canChange(DatasetView dataset) {
@@ -165,6 +184,9 @@ public final class DatasetChanges implements AutoCloseable {
         !(failure instanceof TrainyardException known
             && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND);
     LOG.atDebug().setCause(failure).log("The versions of a dataset could not be loaded");
+    if (!loadFailed) {
+      settle();
+    }
   }
 
   private void loadAgain() {
@@ -185,7 +207,7 @@ public final class DatasetChanges implements AutoCloseable {
   /** Makes a change that Undo takes back. */
   public void change(UnaryOperator<Draft> change) {
     Draft next = change.apply(draft.get());
-    if (!locked.get() && !next.equals(draft.get())) {
+    if (!next.equals(draft.get())) {
       earlier.push(draft.get());
       if (earlier.size() > MAX_UNDO) {
         earlier.removeLast();
@@ -200,8 +222,10 @@ public final class DatasetChanges implements AutoCloseable {
 
   /** Makes a change that belongs to the one before. */
   void amend(Draft next) {
+    // A listener may open another dataset.
+    String owner = datasetId;
     draft.set(next);
-    store(datasetId, next);
+    store(owner, next);
   }
 
   boolean canUndo() {
@@ -209,24 +233,19 @@ public final class DatasetChanges implements AutoCloseable {
   }
 
   public void undo() {
-    if (canUndo() && !locked.get()) {
+    if (canUndo()) {
       amend(earlier.pop());
     }
   }
 
   /** Hands what is left of a saved draft to the new version. The page may show another by now. */
   void saved(String baseId, Draft sent, String newId) {
-    Draft own = stored(newId);
-    Draft left = sent.afterSaving();
-    store(baseId, Draft.EMPTY);
-    store(
-        newId,
-        own.with(List.copyOf(left.decisions().values()))
-            .withUnlabelled(
-                Stream.concat(own.unlabelled().stream(), left.unlabelled().stream()).toList()));
+    Draft now = stored(baseId);
+    store(baseId, now.staying(sent));
+    store(newId, now.movingOn(sent, stored(newId)));
   }
 
-  private Draft stored(String dataset) {
+  Draft stored(String dataset) {
     return context.preferences().view("draft " + dataset, Draft.class, Draft.EMPTY);
   }
 

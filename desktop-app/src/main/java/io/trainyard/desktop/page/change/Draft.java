@@ -1,15 +1,20 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.VersionChanges;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The changes to one version of a dataset that are not saved yet. Immutable.
@@ -38,10 +43,26 @@ public record Draft(
     return new Draft(all, classes, unlabelled);
   }
 
+  /** Takes back the changes to items and classes, named as a conflict names them. */
   Draft without(Collection<String> keys) {
     Map<String, Decision> rest = new LinkedHashMap<>(decisions);
     keys.forEach(rest::remove);
-    return new Draft(rest, classes, unlabelled);
+    Map<String, String> names = new TreeMap<>(classes);
+    names.keySet().removeIf(name -> keys.contains("class:" + name));
+    return new Draft(rest, names, unlabelled);
+  }
+
+  Draft only(Predicate<Decision> wanted) {
+    return new Draft(Map.of(), classes, unlabelled)
+        .with(decisions.values().stream().filter(wanted).toList());
+  }
+
+  /** Takes out what these files and folders have added. */
+  Draft withoutFiles(List<Path> given) {
+    Predicate<Path> among =
+        file -> given.stream().map(Path::toAbsolutePath).anyMatch(file::startsWith);
+    return only(one -> one.subject().path().filter(among).isEmpty())
+        .withUnlabelled(unlabelled.stream().filter(file -> !among.test(Path.of(file))).toList());
   }
 
   Draft withUnlabelled(List<String> files) {
@@ -68,16 +89,41 @@ public record Draft(
     return new Draft(all, names, unlabelled);
   }
 
-  /** What is left for the next version: the unlabelled files, and what was done with them. */
-  Draft afterSaving() {
+  /** As much as one request can carry. */
+  Draft firstPart(int maxFiles) {
+    Set<Path> files =
+        decisions.values().stream()
+            .filter(Decision::adds)
+            .flatMap(one -> one.subject().path().stream())
+            .distinct()
+            .limit(maxFiles)
+            .collect(Collectors.toSet());
+    return only(one -> !one.adds() || one.subject().path().map(files::contains).orElse(true));
+  }
+
+  /** What stays with this version after saving: changes to its items that were made meanwhile. */
+  Draft staying(Draft sent) {
+    return new Draft(
+        only(one -> one.subject().stored() && !sent.has(one)).decisions,
+        classes.equals(sent.classes) ? Map.of() : classes,
+        List.of());
+  }
+
+  /** What the next version takes over: the unlabelled files, and new items that were not sent. */
+  Draft movingOn(Draft sent, Draft next) {
     Set<String> files = Set.copyOf(unlabelled);
-    return new Draft(Map.of(), Map.of(), unlabelled)
+    return next.withUnlabelled(
+            Stream.concat(next.unlabelled.stream(), unlabelled.stream()).toList())
         .with(
             decisions.values().stream()
-                .filter(one -> !one.subject().stored())
-                .filter(one -> one.subject().file() != null && files.contains(one.subject().file()))
-                .map(one -> one.adds() ? one.with(Decision.Action.SAVED) : one)
+                .map(one -> one.adds() && sent.has(one) ? one.with(Decision.Action.SAVED) : one)
+                .filter(
+                    one -> one.adds() || files.contains(Objects.toString(one.subject().file(), "")))
                 .toList());
+  }
+
+  private boolean has(Decision decision) {
+    return decision.equals(decisions.get(decision.subject().key()));
   }
 
   /** Whether saving would make a version. */

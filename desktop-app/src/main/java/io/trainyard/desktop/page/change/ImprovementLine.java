@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.change;
 
-import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.score.Improvement;
@@ -9,6 +8,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -89,7 +89,8 @@ public final class ImprovementLine extends VBox {
   /** The model may be gone, or the master too old to compare; other failures may pass. */
   private Optional<Node> failed(Exception failure, String runId, Optional<String> since) {
     LOG.atDebug().setCause(failure).log("Two models could not be compared");
-    if (failure instanceof TrainyardException known && known.code().type() == ErrorType.USER) {
+    if (failure instanceof TrainyardException known
+        && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND) {
       return Optional.empty();
     }
     Button retry =

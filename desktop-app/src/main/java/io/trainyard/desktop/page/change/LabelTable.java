@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 
 /** Writes the labels that the user has given to new items as CSV. Pure. */
 final class LabelTable {
+  /** Excel garbles umlauts without it. */
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
   private LabelTable() {}
 
   /** The decisions that belong into the table. */
@@ -26,6 +29,8 @@ final class LabelTable {
                     .map(cell -> Objects.requireNonNullElse(cell, ""))
                     .toList())
         .map(Csv::lineWithoutFormulas)
-        .collect(Collectors.joining("", Csv.line(List.of("file", "item", "label")), ""));
+        .collect(
+            Collectors.joining(
+                "", BYTE_ORDER_MARK + Csv.line(List.of("file", "item", "label")), ""));
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.change;
 
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.FileChoosers;
@@ -24,6 +23,7 @@ import javafx.beans.Observable;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -60,7 +60,7 @@ public final class NewItemsCard extends VBox {
     this.progress =
         LabelFactory.line(
             10, meter, small(Buttons.of(texts.get("change.stop"), viewModel::cancel)));
-    this.retry = small(Buttons.of(texts.get("models.retry"), viewModel::propose));
+    this.retry = small(Buttons.of(texts.get("change.propose"), viewModel::propose));
     this.labelRest =
         new LabelMenu(changes, texts.get("change.labelRest"), () -> "", viewModel::labelTheRest);
     this.saveLabels = small(Buttons.of(texts.get("change.saveLabels"), this::saveLabels));
@@ -107,28 +107,22 @@ public final class NewItemsCard extends VBox {
    * @param show brings the card into view
    */
   public void takeDropsOn(Node area, Runnable show) {
-    FileDrops.accept(
-        area,
-        files ->
-            changes
-                .versions()
-                .get()
-                .ifPresentOrElse(
-                    versions -> {
-                      show.run();
-                      add(versions.shown(), files);
-                    },
-                    () -> context.navigation().addData(files)));
+    FileDrops.accept(area, files -> changes.whenLoaded(() -> dropped(files, show)));
   }
 
-  /** The drop may have been meant for the window. */
-  private void add(DatasetView dataset, List<Path> files) {
-    Draft before = changes.draft().get();
+  private void dropped(List<Path> files, Runnable show) {
+    Optional<DatasetChanges.Versions> target = changes.versions().get();
+    if (target.isEmpty()) {
+      context.navigation().addData(files);
+      return;
+    }
+    show.run();
     viewModel.add(files);
+    // The drop may have been meant for the window.
     Runnable instead =
         () -> {
-          if (changes.versions().get().filter(now -> now.shown().equals(dataset)).isPresent()) {
-            changes.change(draft -> before);
+          if (target.equals(changes.versions().get())) {
+            changes.change(draft -> draft.withoutFiles(files));
           }
           context.navigation().addData(files);
         };
@@ -136,7 +130,7 @@ public final class NewItemsCard extends VBox {
         .notifications()
         .show(
             UserNotifications.Kind.INFO,
-            texts.get("change.adding", dataset.name()),
+            texts.get("change.adding", target.get().shown().name()),
             "",
             List.of(new UserNotifications.Action(texts.get("change.newInstead"), instead)));
   }
@@ -149,7 +143,11 @@ public final class NewItemsCard extends VBox {
   private void showItems(List<NewItem> items) {
     list.show(items);
     showState();
-    if (!items.isEmpty() && isVisible() && getScene() != null) {
+    // What the user is typing must not decide about items.
+    if (!items.isEmpty()
+        && isVisible()
+        && getScene() != null
+        && !(getScene().getFocusOwner() instanceof TextInputControl)) {
       list.focusFirstOpen();
     }
   }
@@ -174,7 +172,7 @@ public final class NewItemsCard extends VBox {
                 .orElse(open > 0 ? waiting : texts.get("change.allLabelled")));
     hint.setVisible(any || proposing || failure.isPresent());
     progress.setVisible(proposing);
-    retry.setVisible(failure.isPresent());
+    retry.setVisible(!proposing && !viewModel.unanswered().isEmpty());
     labelRest.setVisible(open > 0);
     saveLabels.setVisible(!LabelTable.rows(draft).isEmpty());
     clear.setVisible(any || !draft.unlabelled().isEmpty());

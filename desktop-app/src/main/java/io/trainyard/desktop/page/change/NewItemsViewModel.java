@@ -3,27 +3,32 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.client.AddedFile;
 import io.trainyard.client.Additions;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The items that the user is adding to a dataset, with the labels that the model proposes. Use it
  * on the JavaFX thread.
  */
 final class NewItemsViewModel {
+  /** Nobody labels more in one go, and the next model orders the rest better. */
+  private static final int MAX_PROPOSALS = 1000;
+
   private final DatasetChanges changes;
   private final PageContext context;
   private final ReadOnlyObjectWrapper<List<NewItem>> items = new ReadOnlyObjectWrapper<>(List.of());
@@ -36,6 +41,8 @@ final class NewItemsViewModel {
   private Map<String, Proposer.Content> answered = new ConcurrentHashMap<>();
 
   private List<String> askedAbout = List.of();
+  private List<NewItem> proposals = List.of();
+  private @Nullable List<String> proposalsOf;
   private boolean active;
 
   NewItemsViewModel(DatasetChanges changes) {
@@ -49,7 +56,9 @@ final class NewItemsViewModel {
               if (now.isEmpty()) {
                 answered = new ConcurrentHashMap<>();
                 askedAbout = List.of();
+                proposalsOf = null;
                 cancel();
+                proposing.set(Optional.empty());
               }
               update();
             });
@@ -84,28 +93,37 @@ final class NewItemsViewModel {
         progress -> Additions.of(given, known),
         files -> {
           if (changes.versions().get().filter(now -> now.shown().equals(dataset)).isPresent()) {
-            changes.change(draft -> with(draft, files, dataset));
+            changes.change(draft -> with(draft, files));
+            update();
           }
         });
   }
 
-  private Draft with(Draft draft, List<AddedFile> files, DatasetView dataset) {
+  private Draft with(Draft draft, List<AddedFile> files) {
     List<Decision> labelled = new ArrayList<>();
+    Set<Subject> again = new HashSet<>();
     List<String> unlabelled = new ArrayList<>(draft.unlabelled());
     for (AddedFile file : files) {
       Subject subject = Subject.ofFile(file.path());
       String label = file.label();
       if (label != null && !changes.labels().numbers()) {
         labelled.add(Decision.label(subject, draft.nameOf(label)));
-      } else if (changes.runId().isEmpty()
-          && KindViews.of(dataset.kind()).isTable(file.path(), dataset)) {
+      } else if (changes.runId().isEmpty() && isTable(file.path())) {
         // Without a model, only saving reads a table.
         labelled.add(Decision.label(subject, null));
       } else {
         unlabelled.add(file.path().toAbsolutePath().toString());
+        again.add(subject);
       }
     }
-    return draft.with(labelled).withUnlabelled(unlabelled);
+    // Another file may have the name of one that was saved.
+    again.forEach(file -> answered.remove(Objects.requireNonNull(file.file())));
+    askedAbout = List.of();
+    proposalsOf = null;
+    return draft
+        .only(one -> one.action() != Decision.Action.SAVED || !again.contains(one.subject()))
+        .with(labelled)
+        .withUnlabelled(unlabelled);
   }
 
   private void update() {
@@ -121,7 +139,11 @@ final class NewItemsViewModel {
             .filter(item -> !item.stored())
             .filter(item -> item.file() == null || !unlabelled.contains(item.file()))
             .map(NewItem::of);
-    Stream<NewItem> proposed = proposing.get().isPresent() ? Stream.empty() : proposals(draft);
+    if (shown && !draft.unlabelled().equals(proposalsOf)) {
+      proposalsOf = draft.unlabelled();
+      proposals = proposals(draft).limit(MAX_PROPOSALS).toList();
+    }
+    Stream<NewItem> proposed = proposing.get().isPresent() ? Stream.empty() : proposals.stream();
     List<NewItem> next = shown ? Stream.concat(proposed, labelled).toList() : List.of();
     if (!next.equals(items.get())) {
       items.set(next);
@@ -130,14 +152,36 @@ final class NewItemsViewModel {
 
   private Stream<NewItem> proposals(Draft draft) {
     return draft.unlabelled().stream()
-        .flatMap(
-            file ->
-                Optional.ofNullable(answered.get(file))
-                    .map(Proposer.Content::items)
-                    .orElse(List.of(NewItem.of(Subject.ofFile(Path.of(file)))))
-                    .stream())
+        .flatMap(this::itemsIn)
         .filter(item -> !isSaved(draft, item.subject()))
         .sorted(NewItem.MOST_USEFUL_FIRST);
+  }
+
+  /** A table that was not read offers nothing: one label would replace those of all its rows. */
+  private Stream<NewItem> itemsIn(String file) {
+    Proposer.Content content = answered.get(file);
+    return content != null
+        ? content.items().stream()
+        : Stream.of(Path.of(file))
+            .filter(one -> !isTable(one))
+            .map(Subject::ofFile)
+            .map(NewItem::of);
+  }
+
+  private boolean isTable(Path file) {
+    DatasetView dataset = changes.versions().get().orElseThrow().shown();
+    return KindViews.of(dataset.kind()).isTable(file, dataset);
+  }
+
+  /** The files that the model could be asked about, but has not answered. */
+  List<Path> unanswered() {
+    Draft draft = changes.draft().get();
+    return draft.unlabelled().stream()
+        .filter(file -> changes.versions().get().isPresent() && changes.runId().isPresent())
+        .filter(file -> !answered.containsKey(file))
+        .map(Path::of)
+        .filter(file -> isTable(file) || !isSaved(draft, Subject.ofFile(file)))
+        .toList();
   }
 
   private static boolean isSaved(Draft draft, Subject item) {
@@ -146,20 +190,12 @@ final class NewItemsViewModel {
 
   /** Asks the model about the files that it has not answered yet. */
   void propose() {
-    Draft draft = changes.draft().get();
-    askedAbout = draft.unlabelled();
+    askedAbout = changes.draft().get().unlabelled();
     cancel();
     failure.set(Optional.empty());
-    DatasetView dataset = changes.versions().get().orElseThrow().shown();
-    KindView kind = KindViews.of(dataset.kind());
-    List<Path> files =
-        askedAbout.stream()
-            .filter(file -> !answered.containsKey(file))
-            .map(Path::of)
-            .filter(file -> kind.isTable(file, dataset) || !isSaved(draft, Subject.ofFile(file)))
-            .toList();
+    List<Path> files = unanswered();
     if (!files.isEmpty()) {
-      changes.runId().ifPresent(run -> start(run, dataset, files));
+      start(changes.runId().orElseThrow(), changes.versions().get().orElseThrow().shown(), files);
     }
   }
 
@@ -190,6 +226,7 @@ final class NewItemsViewModel {
   private void ended(RunningTask task) {
     if (proposing.get().equals(Optional.of(task))) {
       proposing.set(Optional.empty());
+      proposalsOf = null;
       takeLabelledRows();
       update();
     }
@@ -238,15 +275,6 @@ final class NewItemsViewModel {
 
   /** Takes all new items out of the draft. */
   void clear() {
-    changes.change(
-        draft ->
-            draft
-                .without(
-                    draft.decisions().values().stream()
-                        .map(Decision::subject)
-                        .filter(item -> !item.stored())
-                        .map(Subject::key)
-                        .toList())
-                .withUnlabelled(List.of()));
+    changes.change(draft -> draft.only(one -> one.subject().stored()).withUnlabelled(List.of()));
   }
 }

@@ -106,6 +106,7 @@ final class Proposer {
 
   /** Only the answer in CSV has the cells, and only that in JSON the second class. */
   private Content table(Path file, TaskProgressReporter progress) throws IOException {
+    long modified = Files.getLastModifiedTime(file).toMillis();
     List<Map<String, String>> rows = rows(file, progress);
     Optional<String> column = KindViews.itemsOf(models.inputs(runId).anyPreparation()).labelName();
     Predicate<Map<String, String>> labelled =
@@ -131,7 +132,7 @@ final class Proposer {
             .mapToObj(
                 at ->
                     new NewItem(
-                        Subject.ofFile(file, answers.get(at).item()),
+                        Subject.within(file, answers.get(at).item(), modified),
                         answers.get(at),
                         rows.get(at)))
             .toList());

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param split with the index, the place of an item of the dataset; null for a new item
  * @param file the absolute path of a new item's file
  * @param item a row or a recording of that file, as its prediction names it; null for all of it
+ * @param modified when the file of that item was last written, in milliseconds
  * @param cells a new row that has no file
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -22,22 +23,24 @@ public record Subject(
     long index,
     @Nullable String file,
     @Nullable String item,
+    @Nullable Long modified,
     @Nullable Map<String, String> cells) {
 
   public static Subject at(AssessedItem.Place place) {
-    return new Subject(place.split(), place.index(), null, null, null);
+    return new Subject(place.split(), place.index(), null, null, null, null);
   }
 
   public static Subject ofFile(Path file) {
-    return ofFile(file, null);
+    return new Subject(null, 0, file.toAbsolutePath().toString(), null, null, null);
   }
 
-  static Subject ofFile(Path file, @Nullable String item) {
-    return new Subject(null, 0, file.toAbsolutePath().toString(), item, null);
+  /** Rows are named by their numbers, which mean other rows once the file is edited. */
+  static Subject within(Path file, String item, long modified) {
+    return new Subject(null, 0, file.toAbsolutePath().toString(), item, modified, null);
   }
 
   public static Subject ofRow(Map<String, String> cells) {
-    return new Subject(null, 0, null, null, new LinkedHashMap<>(cells));
+    return new Subject(null, 0, null, null, null, new LinkedHashMap<>(cells));
   }
 
   boolean stored() {
@@ -50,6 +53,9 @@ public record Subject(
 
   /** For an item of the dataset, it is what a conflict calls the item. */
   String key() {
-    return stored() ? split + ":" + index : file != null ? file + "#" + item : "row " + cells;
+    if (stored()) {
+      return split + ":" + index;
+    }
+    return file == null ? "row " + cells : item == null ? file : file + "#" + item + "@" + modified;
   }
 }

@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps tried pictures, drawings and clips as files until a version has them. Its calls block. */
 public record TriedItemFiles(DesktopSettingsStore preferences) {
+  private static final Logger LOG = LoggerFactory.getLogger(TriedItemFiles.class);
   private static final int NAME_LENGTH = 8;
 
   /** The same content gets the same file, so that a second label replaces the first. */
@@ -23,10 +26,10 @@ public record TriedItemFiles(DesktopSettingsStore preferences) {
   }
 
   /** Leaves the user's own files alone. */
-  void delete(List<Path> files) throws IOException {
+  void delete(List<Path> files) {
     for (Path file : files) {
-      if (file.startsWith(folder())) {
-        Files.deleteIfExists(file);
+      if (file.startsWith(folder()) && !file.toFile().delete()) {
+        LOG.atDebug().addKeyValue("file", file).log("A tried item could not be deleted");
       }
     }
   }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.change;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.CloneRequest;
@@ -17,11 +18,15 @@ import io.trainyard.desktop.text.ImportNoteTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +38,8 @@ final class VersionSaver {
   private final Translations texts;
   private final ReadOnlyObjectWrapper<Optional<Obstacle>> obstacle =
       new ReadOnlyObjectWrapper<>(Optional.empty());
+
+  private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
 
   /** Why the draft was not saved, and the way on if there is one. The draft is unchanged. */
   record Obstacle(String sentence, Optional<UserNotifications.Action> remedy) {}
@@ -55,6 +62,10 @@ final class VersionSaver {
     return obstacle.getReadOnlyProperty();
   }
 
+  ReadOnlyBooleanProperty busy() {
+    return busy.getReadOnlyProperty();
+  }
+
   void save(boolean train) {
     DatasetChanges.Versions versions = changes.versions().get().orElseThrow();
     Optional<String> run = changes.runId().filter(any -> train);
@@ -66,9 +77,9 @@ final class VersionSaver {
   }
 
   private void send(Attempt attempt) {
-    Draft draft = changes.draft().get();
+    Draft draft = changes.stored(attempt.base().id()).firstPart(VersionRequest.MAX_FILES);
     obstacle.set(Optional.empty());
-    lockDuring(
+    busyDuring(
         context.start(
             BackgroundTask.of(
                     texts.get("change.saving", attempt.base().name()),
@@ -79,33 +90,49 @@ final class VersionSaver {
 
   private VersionAnswer send(Attempt attempt, Draft draft, TaskProgressReporter progress)
       throws IOException {
+    checkRowsAreTheSame(draft);
     DraftRequest request = DraftRequest.of(draft, attempt.onto());
-    VersionAnswer answer =
-        context
-            .connection()
-            .client()
-            .datasets()
-            .addVersion(
-                attempt.base().id(), request.changes(), request.files(), progress::reportBytes);
-    new TriedItemFiles(context.preferences()).delete(request.files());
-    return answer;
+    return context
+        .connection()
+        .client()
+        .datasets()
+        .addVersion(attempt.base().id(), request.changes(), request.files(), progress::reportBytes);
   }
 
-  private void lockDuring(RunningTask task) {
-    changes.locked().set(true);
-    task.onEnd(() -> changes.locked().set(false));
+  private void checkRowsAreTheSame(Draft draft) throws IOException {
+    for (Decision one : draft.only(Decision::adds).decisions().values()) {
+      Long modified = one.subject().modified();
+      Path file = one.subject().path().orElse(null);
+      if (modified != null
+          && file != null
+          && Files.getLastModifiedTime(file).toMillis() != modified) {
+        throw new TrainyardException(
+            ErrorCode.INVALID_REQUEST, texts.get("change.fileChanged", file.getFileName()));
+      }
+    }
+  }
+
+  private void busyDuring(RunningTask task) {
+    busy.set(true);
+    task.onEnd(() -> busy.set(false));
+    // Also a cancelled request may have made a version.
+    task.onEnd(() -> changes.load(() -> {}));
   }
 
   private void saved(Attempt attempt, Draft draft, VersionAnswer answer) {
     DatasetView version = answer.dataset();
     changes.saved(attempt.base().id(), draft, version.id());
-    changes.load(() -> {});
+    new TriedItemFiles(context.preferences()).delete(DraftRequest.of(draft, null).files());
     Stream<String> notes = answer.notes().stream().map(new ImportNoteTexts(texts)::of);
     context.succeeded(
         texts.get("change.saved", version.name(), version.versionNumber()),
         Stream.concat(Stream.of(new ChangeTexts(texts).of(version)), notes)
             .collect(Collectors.joining("\n")));
-    attempt.train().ifPresent(run -> train(run, version));
+    if (changes.stored(version.id()).addsItems()) {
+      send(new Attempt(version, null, attempt.train()));
+    } else {
+      attempt.train().ifPresent(run -> train(run, version));
+    }
   }
 
   private void train(String runId, DatasetView version) {
@@ -116,7 +143,7 @@ final class VersionSaver {
     CloneRequest request =
         new CloneRequest(
             null, version.versionName(), null, null, null, null, null, name, null, null);
-    lockDuring(
+    busyDuring(
         context.run(
             texts.get("change.trainAgain"),
             progress -> context.connection().client().runs().vary(runId, request),
@@ -147,7 +174,8 @@ final class VersionSaver {
    */
   private void ask(Attempt attempt, DatasetView newest, List<String> items) {
     boolean carriedOver = newest.id().equals(attempt.onto());
-    if (carriedOver && items.stream().noneMatch(changes.draft().get().decisions()::containsKey)) {
+    Draft now = changes.draft().get();
+    if (carriedOver && now.without(items).equals(now)) {
       return;
     }
     int number = newest.versionNumber();

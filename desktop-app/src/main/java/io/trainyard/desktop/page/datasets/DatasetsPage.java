@@ -101,7 +101,8 @@ public final class DatasetsPage extends TitledPage {
     cards.setPadding(new Insets(0, SCROLL_BAR_GAP, 0, 0));
     VBox.setMargin(scroll, new Insets(0, -SCROLL_BAR_GAP, 0, 0));
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    VBox right = new VBox(12, scroll, new ChangeBar(changes, node), trainBar);
+    VBox right =
+        new VBox(12, scroll, new ChangeBar(changes, node, /* savesOnly= */ true), trainBar);
     newItems.setMinHeight(NEW_ITEMS_HEIGHT);
     newItems.setPrefHeight(NEW_ITEMS_HEIGHT);
     newItems.takeDropsOn(cards, this::openNewItems);

@@ -92,7 +92,7 @@ public final class ModelsPage extends TitledPage {
         .bind(Bindings.createStringBinding(this::note, viewModel.listError(), viewModel.rows()));
     VBox.setVgrow(all, Priority.ALWAYS);
     VBox built = new VBox();
-    built.getChildren().addAll(trying, new ChangeBar(changes, built), all);
+    built.getChildren().addAll(trying, new ChangeBar(changes, built, /* savesOnly= */ false), all);
     built.getStyleClass().addAll("page", "models-page");
     built.getStylesheets().add(StyleSheets.sheet("page/models/models.css"));
     return built;

@@ -85,7 +85,7 @@ final class RunViews extends VBox implements AutoCloseable {
         .addAll(
             LabelFactory.line(12, tabs, LabelFactory.spacer(), actions),
             views,
-            new ChangeBar(changes, this));
+            new ChangeBar(changes, this, /* savesOnly= */ false));
     takeNewItems();
     show(null, null);
   }

@@ -48,7 +48,7 @@ final class ChangedDataset implements AutoCloseable {
     master.onEach(VERSIONS, this::answer);
     act(
         () -> {
-          page.getChildren().add(new ChangeBar(changes, page));
+          page.getChildren().add(new ChangeBar(changes, page, /* savesOnly= */ true));
           StyleSheets.apply(new Scene(page, 760, 520), Theme.LIGHT);
           changes.open("id", Optional.of("a"));
         });

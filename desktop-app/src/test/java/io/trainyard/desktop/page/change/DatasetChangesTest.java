@@ -12,6 +12,7 @@ import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
@@ -108,7 +109,8 @@ class DatasetChangesTest {
             "Not saved yet: 2 labels corrected");
 
     assertThat(own.save("#resolve-conflict", conflict("training:7"))).contains("\"onto\":\"id2\"");
-    assertThat(own.texts()).contains("Version 2 has changed 1 of your items in another way.");
+    assertThat(own.texts())
+        .contains("Version 2 has changed 1 of the same items or classes in another way.");
 
     assertThat(own.save("#resolve-conflict", new VersionAnswer(own.addVersion(), List.of())))
         .contains("\"index\":8")
@@ -125,6 +127,18 @@ class DatasetChangesTest {
     assertThat(own.changes.withUnsavedChanges("id2")).isEqualTo("id");
     own.act(own.changes::undo);
     assertThat(own.changes.withUnsavedChanges("id2")).isEqualTo("id2");
+  }
+
+  @Test
+  void rowsOfATableThatWasEditedMeanwhileAreNotSent() throws Exception {
+    Path table = Files.writeString(folder.resolve("new.csv"), "a\n1\n");
+    own.act(() -> own.changes.decide(Decision.label(Subject.within(table, "1", 5), "b")));
+
+    own.act(() -> ((Button) own.page.lookup("#train-again")).fire());
+
+    assertThat(own.texts())
+        .anyMatch(text -> text.contains("new.csv was edited after you labelled"));
+    assertThat(own.master.requests()).noneMatch(request -> request.startsWith("POST"));
   }
 
   @Test

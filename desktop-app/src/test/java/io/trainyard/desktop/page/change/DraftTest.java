@@ -9,6 +9,7 @@ import io.trainyard.contract.score.AssessedItem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DraftTest {
@@ -66,10 +67,10 @@ class DraftTest {
     Draft draft =
         Draft.EMPTY.with(
             List.of(
-                Decision.label(Subject.ofFile(TABLE, "3"), "glass"),
-                Decision.of(Subject.ofFile(TABLE, "4"), Decision.Action.LEAVE_OUT),
+                Decision.label(Subject.within(TABLE, "3", 0), "glass"),
+                Decision.of(Subject.within(TABLE, "4", 0), Decision.Action.LEAVE_OUT),
                 Decision.label(Subject.ofRow(Map.of("weight", "7")), "paper"),
-                Decision.label(Subject.ofFile(TABLE, "9"), "metal")));
+                Decision.label(Subject.within(TABLE, "9", 0), "metal")));
 
     DraftRequest request = DraftRequest.of(draft, null);
 
@@ -83,19 +84,45 @@ class DraftTest {
 
   @Test
   void savingKeepsOnlyTheUnlabelledFilesAndTheirLabels() {
-    Draft left =
+    Draft sent =
         Draft.EMPTY
             .withUnlabelled(List.of(TABLE.toString()))
             .with(
                 List.of(
                     Decision.label(stored(1), "glass"),
                     Decision.label(Subject.ofFile(Path.of("glass/1.jpg")), "glass"),
-                    Decision.label(Subject.ofFile(TABLE, "3"), "=metal")))
-            .afterSaving();
+                    Decision.label(Subject.within(TABLE, "3", 0), "=metal")));
 
+    Draft left = sent.movingOn(sent, Draft.EMPTY);
+
+    assertThat(sent.staying(sent)).isEqualTo(Draft.EMPTY);
     assertThat(left.changesAnything()).isFalse();
     assertThat(left.unlabelled()).containsExactly(TABLE.toString());
     assertThat(LabelTable.of(left).lines())
-        .containsExactly("file,item,label", TABLE + ",3,'=metal");
+        .containsExactly("\uFEFFfile,item,label", TABLE + ",3,'=metal");
+  }
+
+  @Test
+  void whatWasNotSentIsKept() {
+    List<Decision> photos =
+        Stream.of("1", "2", "3")
+            .map(name -> Decision.label(Subject.ofFile(Path.of(name)), "glass"))
+            .toList();
+    Draft all = Draft.EMPTY.with(photos).with(List.of(Decision.label(stored(1), "glass")));
+    Draft sent = all.firstPart(2);
+    Decision late = Decision.label(stored(2), "paper");
+
+    Draft now = all.with(List.of(late));
+
+    assertThat(DraftRequest.of(sent, null).files()).hasSize(2);
+    assertThat(now.staying(sent).decisions().values()).containsExactly(late);
+    assertThat(now.movingOn(sent, Draft.EMPTY).decisions().values()).containsExactly(photos.get(2));
+  }
+
+  @Test
+  void aConflictAboutAClassTakesBackOnlyItsName() {
+    Draft draft = Draft.EMPTY.renamed("glass", "jar", CLASSES).renamed("metal", "tin", CLASSES);
+
+    assertThat(draft.without(List.of("class:glass")).classes()).isEqualTo(Map.of("metal", "tin"));
   }
 }

@@ -69,6 +69,26 @@ class NewItemsViewModelTest {
   }
 
   @Test
+  void aTableThatWasNotReadCannotGetOneLabelForAllRows() throws Exception {
+    Path table = Files.writeString(folder.resolve("new.csv"), "text,label\nfine,a\n");
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.texts())) {
+      own.master.on(
+          PREDICTIONS, new TrainyardException(ErrorCode.NOT_FOUND, "No model.").problem());
+      NewItemsViewModel items = new NewItemsViewModel(own.changes);
+
+      own.act(
+          () -> {
+            items.setActive(true);
+            items.add(List.of(table));
+          });
+      own.act(() -> items.labelTheRest("b"));
+
+      assertThat(own.changes.draft().get().changesAnything()).isFalse();
+      assertThat(items.unanswered()).containsExactly(table);
+    }
+  }
+
+  @Test
   void aFailedModelLeavesTheItemsToBeLabelledByHand() throws Exception {
     photos("more/1.png");
     try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {

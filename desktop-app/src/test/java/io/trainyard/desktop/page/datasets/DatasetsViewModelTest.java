@@ -337,7 +337,7 @@ class DatasetsViewModelTest {
     inWindow(
         () ->
             viewModel.remove(
-                "own",
+                "mnist",
                 ((DatasetEntry.Stored) viewModel.selected().get().orElseThrow()).view().id()));
 
     await().until(() -> !failures.isEmpty());

@@ -149,7 +149,7 @@ class ResultViewTest {
     show(Language.ENGLISH, assessment(GOOD), findings());
 
     press("Show the mistakes");
-    assertThat(texts()).contains("line 17", "no · 97 %", "age", "22", "Braund");
+    assertThat(texts()).contains("line 17", "no · 97\u00a0%", "age", "22", "Braund");
     assertThat(texts()).anyMatch(text -> text.startsWith("1 of 14 mistakes"));
     press("Show more");
 
