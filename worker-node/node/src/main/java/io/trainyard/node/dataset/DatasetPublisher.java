@@ -90,6 +90,7 @@ final class DatasetPublisher {
         throw VersionErrors.outdated(parent, other);
       }
     }
+    chains.checkUnambiguous(name, parent.versionNumber() + 1);
     return putNew(putManifest(name, packed), name, details, packed, id);
   }
 
@@ -169,6 +170,7 @@ final class DatasetPublisher {
       // Its other versions have the name, too.
       return;
     }
+    VersionChains.of(all).checkUnambiguous(name, 1);
     all.stream()
         .filter(row -> row.view().hasName(name) && !row.view().id().equals(id))
         .findFirst()

@@ -170,10 +170,13 @@ public final class DatasetsService implements Datasets {
     if (known.isPresent()) {
       return known.get().name();
     }
+    VersionChains chains = new VersionChains(all);
     boolean taken = all.stream().anyMatch(view -> view.hasName(dataset.name()));
-    return new VersionChains(all)
+    return chains
         .joinedBy(dataset.id(), dataset.manifest().version())
-        .orElse(taken ? DatasetName.withIdPrefix(dataset.name(), dataset.id()) : dataset.name());
+        .or(() -> Optional.of(dataset.name()).filter(name -> !taken))
+        .filter(name -> chains.ambiguousWith(name, dataset.versionNumber()).isEmpty())
+        .orElse(DatasetName.withIdPrefix(dataset.name(), dataset.id()));
   }
 
   private StoreAnswer ingest(String name, String digest, IngestSource source) {

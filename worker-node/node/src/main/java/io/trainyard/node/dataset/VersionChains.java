@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The versions among all datasets. Those of one dataset share its first name, and have no gaps. */
@@ -54,6 +55,35 @@ record VersionChains(List<DatasetView> all) {
   boolean isOldest(DatasetView view) {
     return named(view.name()).stream()
         .noneMatch(other -> other.versionNumber() < view.versionNumber());
+  }
+
+  /**
+   * A name such as trash@2 that would mean both a dataset and a version of another one, if this
+   * were added. Runs are submitted by such names, and would train on the wrong data.
+   */
+  Optional<String> ambiguousWith(String name, int number) {
+    Stream<String> ofOthers =
+        all.stream()
+            .flatMap(view -> numbered(view.name(), view.versionNumber()))
+            .filter(name::equals);
+    Stream<String> own =
+        numbered(name, number).filter(text -> all.stream().anyMatch(view -> view.hasName(text)));
+    return Stream.concat(ofOthers, own).findFirst();
+  }
+
+  /** Only a later version takes names, so that those of released datasets stay valid. */
+  private static Stream<String> numbered(String name, int number) {
+    return number == 1 ? Stream.empty() : Stream.of(name + "@" + number, name + "@" + (number - 1));
+  }
+
+  void checkUnambiguous(String name, int number) {
+    Optional<String> twice = ambiguousWith(name, number);
+    if (twice.isPresent()) {
+      throw new TrainyardException(
+          ErrorCode.NAME_TAKEN,
+          "%s would be the name of both a dataset and a version of another one. Add one of them under another name."
+              .formatted(twice.get()));
+    }
   }
 
   /** The name of the versions that a dataset continues at either end. */
