@@ -60,7 +60,8 @@ final class ClassChanges {
     if (old.equals(name) || carried(old).equals(target)) {
       return;
     }
-    if (!carried(old).equals(old)) {
+    // A name that only the parent has would merge two classes that nobody has compared.
+    if (!carried(old).equals(old) || (!base.contains(name) && parent.labels().contains(name))) {
       conflicts.add("class:" + old);
     } else if (parent.labels().contains(old)) {
       renames.put(old, target);

@@ -87,4 +87,13 @@ class VersionConflictsTest extends VersionsFixture {
   private static Correction at(long index, String action, @Nullable String label) {
     return new Correction("training", index, null, null, action, label);
   }
+
+  @Test
+  void twoClassesThatGotTheSameNewNameAreNotMerged() throws IOException {
+    storeAnimals();
+    change(rename(Map.of("ant", "insect")));
+
+    assertRefused(
+        ErrorCode.VERSION_CONFLICT, "class:bee", () -> onto(1, rename(Map.of("bee", "insect"))));
+  }
 }
