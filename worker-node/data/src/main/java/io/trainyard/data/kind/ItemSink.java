@@ -2,12 +2,21 @@ package io.trainyard.data.kind;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the new items of a file in their order. */
 public interface ItemSink {
-  /** The column that has the true labels of the items, with its position among their cells. */
-  record LabelColumn(String name, int index) {}
+  /**
+   * The column that has the true labels of the items, with its position among their cells.
+   *
+   * @param numbers reads them as their file writes them; null unless they are numbers in a table
+   */
+  record LabelColumn(String name, int index, @Nullable ToDoubleFunction<String> numbers) {
+    public LabelColumn(String name, int index) {
+      this(name, index, null);
+    }
+  }
 
   /** Converts an item. May throw a TrainyardException about this single item. */
   @FunctionalInterface
@@ -24,6 +33,9 @@ public interface ItemSink {
 
   /** Called once, before the first item. */
   void begin(List<String> columns, @Nullable LabelColumn label) throws IOException;
+
+  /** Called before the rows of a table that lacks columns which the model has learned from. */
+  default void lacks(List<String> columns) {}
 
   /** Called before a row of a table with the line on which it starts. */
   default void atLine(long line) {}

@@ -163,7 +163,7 @@ public final class NewRecordings {
     return new Found(
         name,
         cells,
-        () -> model.item(recording.values()),
+        () -> model.item(recording.stretched(model.steps())),
         gaps == 0 ? List.of() : List.of(ImportNote.GAPS_INTERPOLATED.sentence(gaps)));
   }
 

@@ -54,6 +54,20 @@ record Recording(Track track, int[] channels, int from, int to, String label) {
         .toArray(double[][]::new);
   }
 
+  /**
+   * The same with so many steps, rounded as they are staged, so that equal recordings give equal
+   * items.
+   */
+  double[][] stretched(int steps) {
+    return Arrays.stream(values())
+        .map(
+            channel ->
+                IntStream.range(0, steps)
+                    .mapToDouble(step -> (float) SeriesPreparation.stretched(channel, step, steps))
+                    .toArray())
+        .toArray(double[][]::new);
+  }
+
   private DoubleStream written(int channel) {
     float[] values = track.values()[channels[channel]];
     return IntStream.range(from, Math.min(to, values.length)).mapToDouble(step -> values[step]);

@@ -3,7 +3,6 @@ package io.trainyard.data.series;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SeriesSource.Windows;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.ClassNumbering;
@@ -128,9 +127,9 @@ final class RecordingStaging implements TrackSink {
 
   private byte[] bytes(Recording recording, double number) {
     ByteBuffer item = ByteBuffer.allocate(itemBytes());
-    for (double[] channel : recording.values()) {
+    for (double[] channel : recording.stretched(plan.steps())) {
       for (int step = 0; step < plan.steps(); step++) {
-        item.putFloat((float) SeriesPreparation.stretched(channel, step, plan.steps()));
+        item.putFloat((float) channel[step]);
       }
     }
     return (item.hasRemaining() ? item.putDouble(number) : item).array();

@@ -77,7 +77,11 @@ final class TableItemPreparer implements ItemPreparer {
       throws IOException {
     try (TableRows table = TableRows.open(file, scratch, preparation)) {
       PredictionRowPreparer ofFile = table.preparer(preparation);
-      sink.begin(table.columns(), labelColumn(table.columns()));
+      sink.begin(table.columns(), labelColumn(table));
+      List<String> lacking = table.lacking(preparation);
+      if (!lacking.isEmpty()) {
+        sink.lacks(lacking);
+      }
       long number = 0;
       for (var row = table.next(); row.isPresent(); row = table.next()) {
         var cells = row.get();
@@ -100,10 +104,13 @@ final class TableItemPreparer implements ItemPreparer {
     return bytes;
   }
 
-  private ItemSink.@Nullable LabelColumn labelColumn(List<String> columns) {
+  private ItemSink.@Nullable LabelColumn labelColumn(TableRows table) {
     String name = Objects.requireNonNullElse(preparation.classColumn(), "");
-    int index = name.isEmpty() ? -1 : find(columns, name);
-    return index < 0 ? null : new ItemSink.LabelColumn(name, index);
+    int index = name.isEmpty() ? -1 : find(table.columns(), name);
+    return index < 0
+        ? null
+        : new ItemSink.LabelColumn(
+            name, index, preparation.numberLabel() == null ? null : table.numbers(index));
   }
 
   /** Without names, the column is the same one only in a table of the same width. */

@@ -1,5 +1,6 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumericColumnFormat;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +116,23 @@ public final class TableRows implements Closeable {
     return new PredictionRowPreparer(preparation, names, syntaxes, meanings);
   }
 
+  /** The columns that a model has learned from and that this file does not have. */
+  List<String> lacking(TablePreparation preparation) {
+    int[] found = new TrainedColumnMatcher(preparation).find(table.layout());
+    return IntStream.range(0, found.length)
+        .filter(i -> found[i] < 0)
+        .mapToObj(preparation.learnedColumns()::get)
+        .toList();
+  }
+
+  /** Reads a column as the import reads a label that is a number; null if it has no numbers. */
+  @Nullable ToDoubleFunction<String> numbers(int index) {
+    TableColumn column = new ListingColumns(table.layout(), table.profiles()).column(index);
+    return column.use() == ColumnUse.NUMBER
+        ? numberParser(ListingColumns.asNumberLabel(column)).orElseThrow()::parse
+        : null;
+  }
+
   /** The names of the columns with numbers, except ids. */
   public List<String> numberColumns() {
     return new ListingColumns(table.layout(), table.profiles()).numbers();
@@ -125,7 +144,10 @@ public final class TableRows implements Closeable {
    * @param kind null for what the cells suggest
    */
   public Optional<CellParser> numberLabel(String column, @Nullable LabelKind kind) {
-    TableColumn label = new ListingColumns(table.layout(), table.profiles()).label(column, kind);
+    return numberParser(new ListingColumns(table.layout(), table.profiles()).label(column, kind));
+  }
+
+  private static Optional<CellParser> numberParser(TableColumn label) {
     return Optional.ofNullable(label.syntax())
         .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers()));
   }

@@ -36,7 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,8 +51,6 @@ final class AdditionReader {
   private static final Pattern TABLE =
       Pattern.compile("(?i).*\\.([ct]sv|xlsx?|ods|parquet|jsonl?|ndjson|arff|gz|zip)");
   private static final Pattern FILE_NAME = Pattern.compile(".*\\.[A-Za-z]\\w{1,4}");
-  private static final Pattern MISSING_COLUMN =
-      Pattern.compile("(There (?:is no column|are no columns) .*); .*");
 
   private final VersionPlan plan;
   private final AddedItems added;
@@ -123,7 +121,7 @@ final class AdditionReader {
         name,
         () -> prepare(item),
         one.label() == null ? own : one.label(),
-        new Place("", 0, cells),
+        new Place("", 0, cells, /* window= */ false),
         name);
   }
 
@@ -143,26 +141,17 @@ final class AdditionReader {
           file.name(),
           () -> prepare(item),
           wanted.get(0).label(),
-          new Place(file.name(), 0, Map.of()),
+          new Place(file.name(), 0, Map.of(), /* window= */ false),
           file.path().toString());
       return;
     }
     FileItems sink = new FileItems(file, wanted);
-    List<String> found =
+    notes.addAll(
         preparer.read(
             new DatasetFile(file.path(), sink.name),
             Files.createTempDirectory(scratch, "file"),
             manifest.labels(),
-            sink);
-    for (String note : found) {
-      Matcher missing = MISSING_COLUMN.matcher(note);
-      if (missing.matches()) {
-        throw VersionErrors.refused(
-            "%s: %s. New rows need the columns that the dataset is learned from."
-                .formatted(file.name(), missing.group(1)));
-      }
-    }
-    notes.addAll(found);
+            sink));
     sink.finish();
   }
 
@@ -179,7 +168,7 @@ final class AdditionReader {
     return preparer.prepare(item);
   }
 
-  private record Place(String file, long line, Map<String, String> cells) {}
+  private record Place(String file, long line, Map<String, String> cells, boolean window) {}
 
   private void add(
       String name, ItemSink.PendingItem item, @Nullable String label, Place place, String group)
@@ -203,7 +192,11 @@ final class AdditionReader {
             .map(column -> Objects.toString(place.cells().get(column), ""))
             .toList();
     added.add(
-        content, plan.given(label, name), new ItemOrigin(place.file(), place.line(), cells), group);
+        content,
+        plan.given(label, name),
+        new ItemOrigin(place.file(), place.line(), cells),
+        group,
+        place.window());
   }
 
   /** Takes the wanted items of a table, or the windows of a recording or sound. */
@@ -234,6 +227,13 @@ final class AdditionReader {
     }
 
     @Override
+    public void lacks(List<String> missing) {
+      throw VersionErrors.refused(
+          "%s has no column %s. New rows need the columns that the dataset is learned from."
+              .formatted(file.name(), Words.some(missing, 5)));
+    }
+
+    @Override
     public void atLine(long number) {
       line = number;
     }
@@ -245,8 +245,7 @@ final class AdditionReader {
       if (one == null) {
         return;
       }
-      String label =
-          one.label() != null || labelColumn == null ? one.label() : cells.get(labelColumn.index());
+      String label = one.label() == null ? labelIn(cells) : one.label();
       if (one.item() == null
           && (label == null
               || (GapWords.isNoLabel(label, manifest.labels())
@@ -263,8 +262,22 @@ final class AdditionReader {
           item.startsWith(name) ? item : name + (line == 0 ? ", " + item : " line " + line),
           pending,
           label,
-          new Place(path, line, byColumn),
+          new Place(path, line, byColumn, !whole.isEmpty() && !whole.equals(item)),
           file.path() + "/" + (whole.isEmpty() ? item : whole));
+    }
+
+    /** Only the whole table shows whether 1.250 is more than a thousand, or -999 a gap. */
+    private @Nullable String labelIn(List<String> cells) {
+      if (labelColumn == null) {
+        return null;
+      }
+      String cell = cells.get(labelColumn.index());
+      ToDoubleFunction<String> numbers = labelColumn.numbers();
+      if (numbers == null) {
+        return cell;
+      }
+      double number = numbers.applyAsDouble(cell);
+      return Double.isNaN(number) ? null : Double.toString(number);
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Applies a request to a version of a dataset. The result is not visible until it is published.
@@ -77,6 +78,7 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
         throw refused(
             added.copies() > 0
                 ? "Nothing would change: the dataset has these items already. To change the label of one, correct it."
+                    + added.notes().stream().map(text -> " " + text).collect(Collectors.joining())
                 : "Nothing would change, so no version was made. Correct a label, rename a class or add items.");
       }
       VersionLayout layout = new VersionLayout(plan, added);
@@ -157,9 +159,7 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
     if (!fresh.isEmpty()) {
       notes.add(ImportNote.ADDED_CLASSES.sentence(Words.some(fresh, 10)));
     }
-    if (added.copiesWithOtherLabel() > 0) {
-      notes.add(ImportNote.ADDED_COPIES_DIFFER.sentence(added.copiesWithOtherLabel()));
-    }
+    notes.addAll(added.notes());
     NumberLabel number = NumberLabel.of(before.preparation());
     if (number != null
         && added.all().stream()
