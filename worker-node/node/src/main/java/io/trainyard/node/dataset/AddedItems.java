@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,6 +45,7 @@ final class AddedItems implements Closeable {
   private int copies;
   private int copiesWithOtherLabel;
   private int otherWindows;
+  private int leftOutBefore;
 
   AddedItems(VersionPlan plan, Path scratch) throws IOException {
     this.plan = plan;
@@ -81,8 +83,10 @@ final class AddedItems implements Closeable {
   /**
    * Drops what the dataset has, so that a folder or table can be added again when it has grown. A
    * copy in another fold would give its twin away.
+   *
+   * @param leftOut the hashes of the items that were left out, which such a folder still has
    */
-  void dropCopies() {
+  void dropCopies(Supplier<Set<String>> leftOut) {
     Map<String, Set<String>> labels = new HashMap<>();
     items.forEach(item -> labels.put(item.hash(), new HashSet<>()));
     Set<String> stored = new HashSet<>();
@@ -98,7 +102,10 @@ final class AddedItems implements Closeable {
         }
       }
     }
-    dropOtherWindows(stored);
+    if (!stored.isEmpty()) {
+      dropLeftOut(leftOut.get(), stored);
+      dropOtherWindows(stored);
+    }
     // Equal rows with different labels are normal in a table, unless a person has checked the
     // stored label, or the other one is no class of the dataset: it will have been renamed.
     boolean rows = DataKinds.of(manifest).allowsEqualItems();
@@ -120,6 +127,12 @@ final class AddedItems implements Closeable {
         items.add(item);
       }
     }
+  }
+
+  private void dropLeftOut(Set<String> leftOut, Set<String> stored) {
+    int before = items.size();
+    items.removeIf(item -> leftOut.contains(item.hash()) && !stored.contains(item.hash()));
+    leftOutBefore = before - items.size();
   }
 
   /**
@@ -148,7 +161,7 @@ final class AddedItems implements Closeable {
   }
 
   int copies() {
-    return copies + copiesWithOtherLabel + otherWindows;
+    return copies + copiesWithOtherLabel + otherWindows + leftOutBefore;
   }
 
   /** About the skipped items that are no plain copies. */
@@ -156,6 +169,9 @@ final class AddedItems implements Closeable {
     List<String> notes = new ArrayList<>();
     if (copiesWithOtherLabel > 0) {
       notes.add(ImportNote.ADDED_COPIES_DIFFER.sentence(copiesWithOtherLabel));
+    }
+    if (leftOutBefore > 0) {
+      notes.add(ImportNote.ADDED_LEFT_OUT.sentence(leftOutBefore));
     }
     if (otherWindows > 0) {
       notes.add(ImportNote.ADDED_IN_PART.sentence());

@@ -14,10 +14,13 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.service.UploadedFile;
+import io.trainyard.node.store.Checksums;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +68,7 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
       List<String> notes =
           new ArrayList<>(
               new AdditionReader(plan, added).read(request.additions(), files, scratch));
-      added.dropCopies();
+      added.dropCopies(() -> leftOut(plan));
       String note =
           request.note() == null || request.note().isBlank()
               ? null
@@ -149,6 +152,24 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
         parent,
         new ClassChanges(base.manifest(), parent.manifest(), between, request.classes()),
         request.corrections());
+  }
+
+  /** The hashes of what the plan and the stored versions leave out. Reads only those chunks. */
+  private Set<String> leftOut(VersionPlan plan) {
+    Set<String> hashes = new HashSet<>();
+    Iterator<VersionChain> versions =
+        VersionChain.of(plan.parent().manifest(), manifests, blobs).newestFirst().iterator();
+    for (VersionChain later = null; versions.hasNext(); ) {
+      VersionChain version = versions.next();
+      StoredItems items = new StoredItems(version.manifest(), blobs);
+      for (int at = 0; at < items.count(); at++) {
+        if (later == null ? !plan.keeps(at) : version.positionIn(later, at) < 0) {
+          hashes.add(Checksums.sha256(items.content(at)));
+        }
+      }
+      later = version;
+    }
+    return hashes;
   }
 
   private static List<String> notes(VersionPlan plan, AddedItems added, VersionLayout layout) {

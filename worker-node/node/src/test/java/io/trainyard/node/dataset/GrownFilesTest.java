@@ -3,7 +3,9 @@ package io.trainyard.node.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.VersionChanges;
+import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.node.service.UploadedFile;
@@ -220,5 +222,21 @@ class GrownFilesTest extends VersionsFixture {
 
     assertThat(first.manifest().kind()).isEqualTo(DatasetManifest.SERIES_CLASSIFICATION);
     assertThat(changes().added()).isEqualTo(2);
+  }
+
+  @Test
+  void whatWasLeftOutComesBackOnlyWithoutTheRestOfItsFile() throws IOException {
+    storeAnimals();
+    change(correct(line(2, "leaveOut", null)));
+    change(rename(Map.of("cat", "lion")));
+    VersionRequest request = correct(line(3, "leaveOut", null));
+
+    StoredItems fourth = change(request, text("more.csv", animals(91)));
+
+    assertThat(labels(fourth)).hasSize(89).containsKey("more.csv92");
+    assertThat(notes).contains(ImportNote.ADDED_LEFT_OUT.sentence(2));
+    assertThat(make(3, request, text("more.csv", animals(91)))).as("repeated").isEmpty();
+    assertThat(labels(change(add(part(0, "1", null)), text("back.csv", animals(90)))))
+        .containsEntry("back.csv2", "ant");
   }
 }
