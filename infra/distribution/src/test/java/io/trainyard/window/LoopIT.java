@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class LoopIT {
+  private static final String LIB = "trainyard.lib";
+
   @TempDir Path folder;
 
   private final ToyPhotos photos = new ToyPhotos();
@@ -38,6 +40,8 @@ class LoopIT {
     try (TestCluster cluster = TestCluster.start(Map.of())) {
       RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
       assertThat(cluster.trainyard("down").exitCode()).isZero();
+      // The window starts the programs of the build, among which it does not run here.
+      System.setProperty(LIB, Path.of("target/trainyard/lib").toAbsolutePath().toString());
       try (ControlCenterRobot window = ControlCenterRobot.open(cluster.home())) {
         train(window);
         correct(window);
@@ -45,6 +49,8 @@ class LoopIT {
         window.click("#train-again");
 
         window.awaitTexts(List.of("toys-model-2", "items that both were tested on", "flatters"));
+      } finally {
+        System.clearProperty(LIB);
       }
       assertThat(cluster.trainyard("dataset", "versions", "toys").out())
           .contains("2 corrected", "10 added");

@@ -7,6 +7,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunState;
@@ -308,6 +309,9 @@ class ResultViewTest {
   }
 
   private void open(Language language, RunView run) throws Exception {
+    if (view == null) {
+      master.on(MODEL + "/improvement", Problem.of(ErrorCode.NOT_FOUND, "Too old."));
+    }
     act(
         () -> {
           view =
