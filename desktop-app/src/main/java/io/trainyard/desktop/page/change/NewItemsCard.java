@@ -59,8 +59,8 @@ public final class NewItemsCard extends VBox {
     this.list = new NewItemList(changes);
     this.progress =
         LabelFactory.line(
-            10, meter, small(Buttons.of(texts.get("change.stop"), viewModel::cancel)));
-    this.retry = small(Buttons.of(texts.get("change.propose"), viewModel::propose));
+            10, meter, small(Buttons.of(texts.get("change.stop"), viewModel.proposals()::cancel)));
+    this.retry = small(Buttons.of(texts.get("change.propose"), viewModel.proposals()::propose));
     this.labelRest =
         new LabelMenu(changes, texts.get("change.labelRest"), () -> "", viewModel::labelTheRest);
     this.saveLabels = small(Buttons.of(texts.get("change.saveLabels"), this::saveLabels));
@@ -70,8 +70,8 @@ public final class NewItemsCard extends VBox {
             Material2AL.ADD, texts.get("change.invite"), texts.get("change.invite.hint"));
     build();
     viewModel.items().addListener((o, before, now) -> showItems(now));
-    viewModel.proposing().addListener((o, before, now) -> now.ifPresent(this::follow));
-    Stream.of(changes.draft(), viewModel.proposing(), viewModel.failure())
+    viewModel.proposals().proposing().addListener((o, before, now) -> now.ifPresent(this::follow));
+    Stream.of(changes.draft(), viewModel.proposals().proposing(), viewModel.proposals().failure())
         .forEach(value -> value.addListener((Observable any) -> showState()));
     showState();
   }
@@ -154,10 +154,10 @@ public final class NewItemsCard extends VBox {
 
   private void showState() {
     Draft draft = changes.draft().get();
-    boolean proposing = viewModel.proposing().get().isPresent();
+    boolean proposing = viewModel.proposals().proposing().get().isPresent();
     boolean any = !viewModel.items().get().isEmpty();
     int open = viewModel.undecided().size();
-    Optional<Exception> failure = viewModel.failure().get();
+    Optional<Exception> failure = viewModel.proposals().failure().get();
     boolean model = changes.runId().isPresent();
     String waiting =
         texts.get(
@@ -172,7 +172,7 @@ public final class NewItemsCard extends VBox {
                 .orElse(open > 0 ? waiting : texts.get("change.allLabelled")));
     hint.setVisible(any || proposing || failure.isPresent());
     progress.setVisible(proposing);
-    retry.setVisible(!proposing && !viewModel.unanswered().isEmpty());
+    retry.setVisible(!proposing && !viewModel.proposals().unanswered().isEmpty());
     labelRest.setVisible(open > 0);
     saveLabels.setVisible(!LabelTable.rows(draft).isEmpty());
     clear.setVisible(any || !draft.unlabelled().isEmpty());

@@ -112,15 +112,21 @@ final class UploadOptionsPane {
               box.setMinHeight(CheckBox.USE_PREF_SIZE);
             });
     VBox options = new VBox(6);
+    VBox columns = new VBox(6);
     for (String key : List.of("idColumn", "timeColumn", "window", "stride")) {
       TextField field = new TextField();
       field.setId("series-" + key);
       seriesFields.put(key, field);
-      options.getChildren().addAll(label(key, field), field);
+      (isColumn(key) ? columns : options).getChildren().addAll(label(key, field), field);
     }
     options.visibleProperty().bind(series.selectedProperty());
     options.managedProperty().bind(series.selectedProperty());
-    return options;
+    return new VBox(6, columns, options);
+  }
+
+  /** Forecasts need these too, so they do not depend on the box for recordings. */
+  private static boolean isColumn(String key) {
+    return key.endsWith("Column");
   }
 
   private Label label(String key, TextField field) {
@@ -164,8 +170,14 @@ final class UploadOptionsPane {
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {
         values.put("as", "series");
-        seriesFields.forEach((key, field) -> putIfPresent(values, key, field.getText()));
       }
+      boolean table = dataset.content() instanceof Content.Table;
+      seriesFields.forEach(
+          (key, field) ->
+              putIfPresent(
+                  values,
+                  key,
+                  series.isSelected() || (table && isColumn(key)) ? field.getText() : ""));
     }
     if (dataset.content() instanceof Content.Table) {
 

@@ -84,7 +84,7 @@ class NewItemsViewModelTest {
       own.act(() -> items.labelTheRest("b"));
 
       assertThat(own.changes.draft().get().changesAnything()).isFalse();
-      assertThat(items.unanswered()).containsExactly(table);
+      assertThat(items.proposals().unanswered()).containsExactly(table);
     }
   }
 
@@ -102,7 +102,7 @@ class NewItemsViewModelTest {
             items.add(List.of(folder.resolve("more")));
           });
 
-      assertThat(items.failure().get()).isPresent();
+      assertThat(items.proposals().failure().get()).isPresent();
       assertThat(items.undecided()).map(NewItem::name).containsExactly("1.png");
     }
   }

@@ -78,6 +78,21 @@ class UploadOptionsPaneTest {
   }
 
   @Test
+  void namesTheColumnOfTheSeriesWithoutAskingForRecordings() throws Exception {
+    onWindow(
+        () -> {
+          ((TextField) node("#series-idColumn")).setText("store");
+          ((TextField) node("#series-window")).setText("50");
+          pane.offer(List.of(file(folder, "sales.csv")));
+          return pane;
+        });
+
+    assertThat(uploaded.get(0).options().fields())
+        .containsEntry("idColumn", "store")
+        .doesNotContainKeys("as", "window");
+  }
+
+  @Test
   void addsATestSetToTheNextTableOnly() throws Exception {
     Path table = file(folder, "iris.csv");
     Path test = file(folder, "iris-test.csv");
