@@ -61,6 +61,7 @@ public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Transl
   /** Whether a refusal can be the fault of a single file. */
   public static boolean blamesTheFile(TrainyardException refusal) {
     return refusal.code() == ErrorCode.INVALID_REQUEST
+        || refusal.code() == ErrorCode.INVALID_DATASET
         || refusal.code() == ErrorCode.BODY_TOO_LARGE;
   }
 

@@ -147,8 +147,7 @@ public final class DatasetsClient {
         addItems(form, files.get(part), part, changes);
       }
     } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, "There is no file " + e.getMessage() + ".", e);
+      throw new TrainyardException(ErrorCode.INVALID_REQUEST, missing(e), e);
     }
     CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
     Call call = Call.of(Route.DATASET_VERSION_ADD, base).body(form.mediaType(), body);
@@ -215,8 +214,7 @@ public final class DatasetsClient {
       addFiles(form, dataset.content());
       return form;
     } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, "There is no file " + e.getMessage() + ".", e);
+      throw new TrainyardException(ErrorCode.INVALID_REQUEST, missing(e), e);
     } catch (UncheckedIOException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "A folder cannot be read: " + e.getMessage() + ".", e);
@@ -251,5 +249,12 @@ public final class DatasetsClient {
     } else {
       form.file(part, given);
     }
+  }
+
+  /** The HTTP client appends "not found" to the path. */
+  private static String missing(FileNotFoundException failure) {
+    return "There is no file "
+        + String.valueOf(failure.getMessage()).replaceFirst(" not found$", "")
+        + ".";
   }
 }

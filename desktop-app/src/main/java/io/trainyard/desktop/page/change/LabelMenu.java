@@ -1,17 +1,19 @@
 package io.trainyard.desktop.page.change;
 
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.application.Platform;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
 /** Offers the classes or tags of a dataset, and a label to type. Use it on the JavaFX thread. */
 public final class LabelMenu extends MenuButton {
-  private static final String NUMBER = "-?\\d+([.,]\\d+)?";
-
   private final DatasetChanges changes;
   private final Supplier<String> current;
   private final Consumer<String> give;
@@ -32,6 +34,13 @@ public final class LabelMenu extends MenuButton {
     // An empty menu would not open.
     getItems().add(new MenuItem(""));
     setOnShowing(event -> fill());
+    setOnShown(
+        event -> {
+          if (changes.labels().numbers()) {
+            hide();
+            Platform.runLater(this::typeNumber);
+          }
+        });
   }
 
   private void fill() {
@@ -45,24 +54,29 @@ public final class LabelMenu extends MenuButton {
       item.setOnAction(event -> give.accept(labels.picked(current.get(), name)));
       getItems().add(item);
     }
-    String key =
-        labels.numbers() ? "change.number" : labels.tags() ? "change.newTag" : "change.newClass";
-    String title = changes.context().texts().get(key);
+    Translations texts = changes.context().texts();
+    String title = texts.get(labels.tags() ? "change.newTag" : "change.newClass");
     MenuItem typed = new MenuItem(title + "…");
-    typed.setOnAction(event -> type(title, labels));
+    typed.setOnAction(
+        event ->
+            NameDialog.ask(this, texts, title, "", text -> true)
+                .ifPresent(name -> give.accept(labels.picked(current.get(), name))));
     getItems().add(typed);
   }
 
-  private void type(String title, LabelSet labels) {
+  /** The range of the other labels shows a slip of one digit. */
+  private void typeNumber() {
     Translations texts = changes.context().texts();
-    if (labels.numbers()) {
-      // "250,000" could be read in two ways.
-      String grouped = ".*[" + texts.formats().integer(1000).charAt(1) + "]\\d{3}";
-      NameDialog.ask(this, texts, title, "", text -> text.matches(NUMBER) && !text.matches(grouped))
-          .ifPresent(text -> give.accept(text.replace(',', '.')));
-    } else {
-      NameDialog.ask(this, texts, title, "", text -> true)
-          .ifPresent(name -> give.accept(labels.picked(current.get(), name)));
-    }
+    LocalFormats formats = texts.formats();
+    NumberLabel label =
+        Objects.requireNonNull(changes.versions().get().orElseThrow().shown().numberLabel());
+    String title =
+        texts.get(
+            "change.number",
+            formats.amount(label.levels().lowest()),
+            formats.amount(label.levels().highest()));
+    NameDialog.ask(this, texts, title, "", text -> TypedNumber.read(text, formats).isPresent())
+        .flatMap(text -> TypedNumber.read(text, formats))
+        .ifPresent(give);
   }
 }

@@ -10,7 +10,9 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -21,7 +23,7 @@ import javafx.scene.layout.VBox;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** New items as tiles, or as rows if they have cells. Use it on the JavaFX thread. */
+/** New items as tiles, or as rows if they have cells but no texts. Use it on the JavaFX thread. */
 final class NewItemList extends StackPane {
   private static final Logger LOG = LoggerFactory.getLogger(NewItemList.class);
   private static final double PICTURE = 160;
@@ -58,7 +60,8 @@ final class NewItemList extends StackPane {
     items = next;
     tiles.getChildren().clear();
     rows.getColumns().clear();
-    boolean hasCells = next.stream().anyMatch(item -> !item.cells().isEmpty());
+    boolean hasCells =
+        next.stream().anyMatch(item -> !item.cells().isEmpty()) && textColumns().isEmpty();
     rows.getItems().setAll(hasCells ? next : List.of());
     getChildren().setAll(hasCells ? rows : scroll);
     if (hasCells) {
@@ -67,6 +70,10 @@ final class NewItemList extends StackPane {
       scroll.setVvalue(0);
       addPage();
     }
+  }
+
+  private List<String> textColumns() {
+    return changes.versions().get().map(all -> all.shown().textColumns()).orElse(List.of());
   }
 
   private void addColumns() {
@@ -117,13 +124,27 @@ final class NewItemList extends StackPane {
   }
 
   private void addTile(NewItem item) {
+    Node content = textColumns().isEmpty() ? drawing(item) : text(item);
+    Label remark = LabelFactory.wrapped(item.remark(texts), "caption");
+    remark.setManaged(!remark.getText().isEmpty());
+    tiles.add(
+        item.review(changes),
+        item.name(),
+        new VBox(2, content, LabelFactory.caption(item.name()), remark));
+  }
+
+  private Node text(NewItem item) {
+    Map<String, String> cells = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    cells.putAll(item.cells());
+    List<String> own = textColumns().stream().map(cells::get).filter(Objects::nonNull).toList();
+    // A file without a header does not name the column.
+    return TextItem.of(own.isEmpty() ? item.cells().values() : own, item.cells());
+  }
+
+  private Node drawing(NewItem item) {
     StackPane frame = new StackPane();
     frame.setMinSize(PICTURE, PICTURE);
     frame.setMaxSize(PICTURE, PICTURE);
-    Label remark = LabelFactory.wrapped(item.remark(texts), "caption");
-    VBox facts = new VBox(2, frame, LabelFactory.caption(item.name()), remark);
-    remark.setManaged(!remark.getText().isEmpty());
-    tiles.add(item.review(changes), item.name(), facts);
     KindView kind = KindViews.of(changes.versions().get().orElseThrow().shown().kind());
     Optional<String> run = changes.runId();
     item.subject()
@@ -143,5 +164,6 @@ final class NewItemList extends StackPane {
                         .onFailure(
                             failure ->
                                 LOG.atDebug().setCause(failure).log("A new item is not drawn"))));
+    return frame;
   }
 }

@@ -3,10 +3,12 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
+import io.trainyard.desktop.shell.UserNotifications;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,8 +173,30 @@ final class ProposedLabels {
     if (proposing.get().equals(Optional.of(task))) {
       proposing.set(Optional.empty());
       proposalsOf = null;
+      takeOutUnreadable();
       takeLabelledRows();
       answeredAll.run();
+    }
+  }
+
+  private void takeOutUnreadable() {
+    Draft draft = changes.draft().get();
+    Map<String, String> errors = new LinkedHashMap<>();
+    for (String file : draft.unlabelled()) {
+      Optional.ofNullable(answered.get(file))
+          .flatMap(Proposer.Content::error)
+          .ifPresent(error -> errors.put(file, error));
+    }
+    if (!errors.isEmpty()) {
+      Map.Entry<String, String> first = errors.entrySet().iterator().next();
+      context
+          .notifications()
+          .show(
+              UserNotifications.Kind.WARNING,
+              context.texts().get("change.unreadable", errors.size()),
+              Path.of(first.getKey()).getFileName() + ": " + first.getValue());
+      askedAbout = draft.unlabelled().stream().filter(file -> !errors.containsKey(file)).toList();
+      changes.amend(draft.withUnlabelled(askedAbout));
     }
   }
 

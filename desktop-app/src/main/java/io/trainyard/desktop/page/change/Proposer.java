@@ -48,7 +48,16 @@ final class Proposer {
    * @param labelled how many of its rows have their own label
    * @param items those without a label
    */
-  record Content(int labelled, List<NewItem> items) {}
+  record Content(int labelled, List<NewItem> items) {
+    /** Why the model could not read the file. */
+    Optional<String> error() {
+      return items.stream()
+          .findFirst()
+          .filter(first -> first.subject().item() == null)
+          .map(NewItem::answer)
+          .map(ItemPrediction::error);
+    }
+  }
 
   Proposer(ModelsClient models, String runId, DatasetView dataset, Translations texts) {
     this.models = models;

@@ -4,6 +4,7 @@ import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
+import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyEvent;
@@ -20,6 +21,7 @@ public final class ReviewTiles extends FlowPane {
   public ReviewTiles(double tileWidth) {
     super(2, 8);
     this.tileWidth = tileWidth;
+    setRowValignment(VPos.TOP);
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
   }
 

@@ -84,11 +84,15 @@ final class DatasetDetailsCard {
     DatasetView view = dataset.view();
     buttons.getChildren().add(LabelFactory.spacer());
     if (view.version() == null) {
-      addRemoval(texts.get("datasets.removeIt"), dataset.name(), view.id());
+      addRemoval("datasets.removeSure", texts.get("datasets.removeIt"), dataset.name(), view.id());
     } else {
       addRemoval(
-          texts.get("datasets.removeVersion", view.versionNumber()), view.versionName(), view.id());
-      addRemoval(texts.get("datasets.removeAll"), view.name(), view.name());
+          "datasets.removeVersionSure",
+          texts.get("datasets.removeVersion", view.versionNumber()),
+          view.versionName(),
+          view.id());
+      addRemoval(
+          "datasets.removeVersionSure", texts.get("datasets.removeAll"), view.name(), view.name());
     }
   }
 
@@ -97,16 +101,19 @@ final class DatasetDetailsCard {
    *
    * @param reference an id means one version, a name all of them
    */
-  private void addRemoval(String title, String name, String reference) {
+  private void addRemoval(String questionKey, String title, String name, String reference) {
     Button remove =
-        Buttons.of(Material2AL.DELETE_OUTLINE, title, () -> confirmRemoval(title, name, reference));
+        Buttons.of(
+            Material2AL.DELETE_OUTLINE,
+            title,
+            () -> confirmRemoval(questionKey, title, name, reference));
     remove.getStyleClass().add("quiet");
     buttons.getChildren().add(remove);
   }
 
-  private void confirmRemoval(String title, String name, String reference) {
+  private void confirmRemoval(String questionKey, String title, String name, String reference) {
     Alert question =
-        ConfirmationDialogs.question(texts, title, texts.get("datasets.removeSure", name), title);
+        ConfirmationDialogs.question(texts, title, texts.get(questionKey, name), title);
     question.initOwner(node.getScene().getWindow());
     question.setHeaderText(null);
     question

@@ -56,7 +56,7 @@ final class AssessedItemsView extends VBox {
 
   void show(String text, List<AssessedItem> items) {
     sentence.set(text);
-    boolean drawn = AssessedPictures.areDrawn(items);
+    boolean drawn = AssessedPictures.areDrawn(items) || AssessedPictures.areTexts(items);
     pictures.show(drawn ? items : List.of());
     rows.show(drawn ? List.of() : items);
     List<Node> parts = items.isEmpty() ? List.of(head) : List.of(head, drawn ? pictures : rows);

@@ -34,7 +34,7 @@ final class AssessedRows extends ReviewTable<AssessedItem> {
         .forEach(name -> addColumn(name, item -> cells(item).getOrDefault(name, "")));
   }
 
-  private static Map<String, String> cells(AssessedItem item) {
+  static Map<String, String> cells(AssessedItem item) {
     return Optional.ofNullable(item.place().item()).map(ItemSample::cells).orElse(Map.of());
   }
 }

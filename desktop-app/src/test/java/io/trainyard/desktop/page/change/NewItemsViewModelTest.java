@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
@@ -85,6 +86,26 @@ class NewItemsViewModelTest {
 
       assertThat(own.changes.draft().get().changesAnything()).isFalse();
       assertThat(items.proposals().unanswered()).containsExactly(table);
+    }
+  }
+
+  @Test
+  void aFileThatDoesNotFitIsNamedAndTakenOut() throws Exception {
+    Path table = Files.writeString(folder.resolve("people.csv"), "name,age\nAda,36\n");
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.table())) {
+      own.master.on(PREDICTIONS, Problem.of(ErrorCode.INVALID_DATASET, "It has other columns."));
+      NewItemsViewModel items = new NewItemsViewModel(own.changes);
+
+      own.act(
+          () -> {
+            items.setActive(true);
+            items.add(List.of(table));
+          });
+
+      assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
+      assertThat(own.window.notifications().get(0).text())
+          .startsWith("people.csv: ")
+          .endsWith("It has other columns.");
     }
   }
 

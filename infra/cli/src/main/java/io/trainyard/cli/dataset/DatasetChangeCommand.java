@@ -123,9 +123,9 @@ public final class DatasetChangeCommand extends ClusterCommand {
     text.add(made.versionName() + " is stored: " + DatasetText.changes(made) + ".");
     text.addAll(answer.notes());
     text.add(
-        "`trainyard clone last --dataset "
+        "`trainyard clone RUN --dataset "
             + made.versionName()
-            + "` trains again and says whether it helped.");
+            + "` trains a run again and says whether it helped.");
     return text.stream().map(Words::safe).toList();
   }
 }

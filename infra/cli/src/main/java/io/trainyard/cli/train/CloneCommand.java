@@ -3,10 +3,16 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.UsageException;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard clone}: trains with the settings of a run and some changes. */
 @Command(name = "clone", mixinStandardHelpOptions = true)
 public final class CloneCommand implements Callable<Integer> {
+  private static final int MAX_NAMES = 200;
+
   private final CommandContext context;
 
   @SuppressWarnings("NullAway.Init") // required: picocli sets it
@@ -41,6 +49,22 @@ public final class CloneCommand implements Callable<Integer> {
     }
     CloneRequest changes = CloneSettings.of(settings);
     return new SubmitAndFollow(context, how, /* compares= */ dataset != null)
-        .run((client, view) -> client.runs().vary(RunLookup.find(client, run).runId(), changes));
+        .run((client, view) -> submit(client, RunLookup.find(client, run), changes));
+  }
+
+  /** A model that is trained again gets the next number, so that both names stay usable. */
+  private RunView submit(TrainyardClient client, RunView parent, CloneRequest changes) {
+    String name = parent.name();
+    if (dataset == null
+        || changes.name() != null
+        || name == null
+        || RunNames.isGenerated(name, parent.model())) {
+      return client.runs().vary(parent.runId(), changes);
+    }
+    RunQuery alike = RunQuery.all(MAX_NAMES).with(name.replaceFirst("-\\d+$", ""));
+    Stream<String> taken =
+        client.runs().list(alike).runs().stream().map(RunView::name).filter(Objects::nonNull);
+    settings.put("name", RunNames.ofClone(name, taken));
+    return client.runs().vary(parent.runId(), CloneSettings.of(settings));
   }
 }

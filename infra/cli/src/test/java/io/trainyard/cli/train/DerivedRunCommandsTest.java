@@ -12,6 +12,7 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunList;
+import io.trainyard.contract.run.RunView;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -89,6 +90,17 @@ class DerivedRunCommandsTest {
         .asString()
         .contains("\"improvement\":{\"outcome\":\"better\"");
     assertThat(asked).containsOnly("clone {\"dataset\":\"photos@2\"}");
+  }
+
+  @Test
+  void aModelThatIsTrainedAgainGetsTheNextNumber() throws IOException {
+    ObjectNode run = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.failed("r-1")));
+    run.put("name", "photos-model-2");
+    cluster.on("/api/v1/runs", new RunList(List.of(Json.read(Json.bytes(run), RunView.class)), 1));
+
+    assertThat(cluster.run("clone", "r-1", "--dataset", "photos@2", "--detach")).isZero();
+
+    assertThat(asked).singleElement().asString().contains("\"name\":\"photos-model-3\"");
   }
 
   @Test
