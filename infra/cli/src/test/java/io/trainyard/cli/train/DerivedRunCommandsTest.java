@@ -25,11 +25,14 @@ import org.junit.jupiter.api.Test;
 class DerivedRunCommandsTest {
   private final CommandTestCluster cluster = new CommandTestCluster();
   private final List<String> asked = new CopyOnWriteArrayList<>();
+  private volatile RunView listed = ExampleRuns.failed("r-1");
   private volatile Object created = ExampleRuns.queued("r-2", null);
 
   @BeforeEach
   void runs() {
-    cluster.on("/api/v1/runs", new RunList(List.of(ExampleRuns.failed("r-1")), 1));
+    cluster.on(
+        "/api/v1/runs",
+        exchange -> CommandTestCluster.json(exchange, 200, new RunList(List.of(listed), 1)));
     cluster.on("/api/v1/runs/r-2", ExampleRuns.succeeded("r-2"));
     for (String word : List.of("retry", "continue", "clone")) {
       cluster.on("/api/v1/runs/r-1/" + word, exchange -> made(word, exchange));
@@ -96,7 +99,7 @@ class DerivedRunCommandsTest {
   void aModelThatIsTrainedAgainGetsTheNextNumber() throws IOException {
     ObjectNode run = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.failed("r-1")));
     run.put("name", "photos-model-2");
-    cluster.on("/api/v1/runs", new RunList(List.of(Json.read(Json.bytes(run), RunView.class)), 1));
+    listed = Json.read(Json.bytes(run), RunView.class);
 
     assertThat(cluster.run("clone", "r-1", "--dataset", "photos@2", "--detach")).isZero();
 
