@@ -59,6 +59,7 @@ def test_pictures_are_added_by_folders_and_by_proposals(cluster, tmp_path):
         grey(tmp_path / f"greys/dark/{level}.bmp", level)
         grey(tmp_path / f"greys/light/{level}.bmp", 255 - level)
     grey(tmp_path / "more/middle/1.bmp", 128)
+    grey(tmp_path / "more/Light/1.bmp", 220)
     grey(tmp_path / "unsorted/1.bmp", 30)
     model = cluster.train(tmp_path / "greys", model="mlp", encoder="none", progress=False)
 
@@ -67,4 +68,4 @@ def test_pictures_are_added_by_folders_and_by_proposals(cluster, tmp_path):
     cluster.change("greys", add=tmp_path / "more", labels=model.propose(tmp_path / "unsorted"))
 
     newest = cluster.versions("greys").iloc[0]
-    assert (newest["labels"], newest["class_items"]) == (["dark", "light", "middle"], [21, 20, 1])
+    assert (newest["labels"], newest["class_items"]) == (["dark", "light", "middle"], [21, 21, 1])

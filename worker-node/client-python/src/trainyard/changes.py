@@ -80,6 +80,9 @@ class Changes:
         label = row.get("label", "")
         if "numberLabel" in self._base:
             return re.sub(r"^(-?\d+),(\d+)$", r"\1.\2", label) if delimiter == ";" else label
+        return self._class_called(label)
+
+    def _class_called(self, label: str) -> str:
         alike = (name for name in self._classes if name.lower() == label.lower())
         return label if label in self._classes else next(alike, label)
 
@@ -108,7 +111,7 @@ class Changes:
     def _folder_label(self, root: Path, file: Path) -> str | None:
         """The given folder only counts if it is a class, so that "new photos" becomes none."""
         parts = (*file.relative_to(root).parts[:-1], root.resolve().name)
-        folders = [unicodedata.normalize("NFC", part) for part in parts]
+        folders = [self._class_called(unicodedata.normalize("NFC", part)) for part in parts]
         known = [name for name in folders if name in self._classes]
         if is_medium(file) or file.suffix.lower() == ".txt":
             known += [name for name in folders[:-1] if not _SPLIT.fullmatch(name)]

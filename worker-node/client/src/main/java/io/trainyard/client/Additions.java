@@ -81,7 +81,9 @@ public final class Additions {
     String name = inner.remove(inner.size() - 1);
     String own = name(root.toAbsolutePath().normalize());
     Optional<String> known =
-        Stream.concat(inner.stream(), Stream.of(own)).filter(classes::contains).findFirst();
+        Stream.concat(inner.stream(), Stream.of(own))
+            .flatMap(folder -> classCalled(folder, classes))
+            .findFirst();
     if (known.isPresent() || !(isMedium(name) || FileTypeDetection.hasTextName(name))) {
       return known.orElse(null);
     }
@@ -89,6 +91,13 @@ public final class Additions {
         .filter(SPLIT.asMatchPredicate().negate())
         .findFirst()
         .orElse(classes.isEmpty() ? own : null);
+  }
+
+  /** "Cat" means the class "cat", unless there are both. */
+  private static Stream<String> classCalled(String folder, Collection<String> classes) {
+    return classes.contains(folder)
+        ? Stream.of(folder)
+        : classes.stream().filter(folder::equalsIgnoreCase);
   }
 
   private static boolean isMedium(String name) {

@@ -33,6 +33,14 @@ class AdditionsTest {
   }
 
   @Test
+  void theLetterCaseOfAFolderMakesNoNewClass() throws IOException {
+    write("new/Cat/1.jpg", "new/DOG/2.jpg");
+
+    assertThat(found(List.of("cat", "dog", "DOG"), "new"))
+        .containsExactly("1.jpg=cat", "2.jpg=DOG");
+  }
+
+  @Test
   void aPathWithoutItemsIsRefused() throws IOException {
     write("empty/notes.pdf");
 
