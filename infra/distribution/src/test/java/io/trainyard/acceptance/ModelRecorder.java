@@ -32,13 +32,29 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
         lines.add(Json.text(answer));
       }
     }
+    String again = trainOnCorrectedVersion(name(ModelToRecord.TEXTS));
+    export.add(again);
+    answers(again, "text/csv", ModelToRecord.TEXTS.newItems(random))
+        .forEach(answer -> lines.add(Json.text(answer)));
     Files.write(Files.createDirectories(folder).resolve(ANSWERS), lines);
     export.addAll(List.of("-o", folder.resolve(EXPORT).toString()));
     succeed(export);
   }
 
+  private String name(ModelToRecord model) {
+    return model.name().toLowerCase(Locale.ROOT) + "-" + version.replace('.', '-');
+  }
+
+  private String trainOnCorrectedVersion(String name) throws IOException {
+    String corrections = "line,label,action\n2,,confirm\n3,,leave-out\n4,happy,\n5,angry,\n";
+    Path file = Files.writeString(scratch.resolve("corrections.csv"), corrections);
+    succeed(List.of("dataset", "change", name, "--corrections", file.toString()));
+    List<String> clone = List.of("clone", name, "--dataset", name, "--json");
+    return succeed(clone).lastJson().required("runId").asText();
+  }
+
   private String train(ModelToRecord model, Random random) throws IOException {
-    String name = model.name().toLowerCase(Locale.ROOT) + "-" + version.replace('.', '-');
+    String name = name(model);
     Path data = model.writeData(Files.createDirectory(scratch.resolve(name)), random);
     List<String> train = new ArrayList<>(List.of("train"));
     train.addAll(model.training());
@@ -65,7 +81,7 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
     return List.of(
         view,
         RecordedAnswer.get(cluster, dataset),
-        RecordedAnswer.get(cluster, dataset + "/samples?split=test&item=0&item=5"),
+        RecordedAnswer.get(cluster, dataset + "/samples?split=test&item=0&item=4"),
         RecordedAnswer.get(cluster, model),
         RecordedAnswer.get(cluster, model + "/assessment?limit=3"),
         RecordedAnswer.ask(cluster, model + "/predictions", contentType, newItems));

@@ -1,6 +1,8 @@
 package io.trainyard.acceptance;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.SoundPreparation;
+import io.trainyard.contract.internal.sound.PlainWav;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +27,11 @@ enum ModelToRecord {
   NUMBER("mlp --label price --predict number --recipe tabular --folds 2 --units 8 --epochs 30"),
   TEXTS("mlp --label mood --encoder none --folds 2 --units 4 --epochs 10"),
   RECORDINGS("mlp --label label --folds 2 --units 2 --epochs 10"),
-  PICTURES("cnn --filters 4 --units 8 --epochs 10");
+  PICTURES("cnn --filters 4 --units 8 --epochs 10"),
+  TREES("--label price --predict number --folds 2 --units 8 --epochs 10"),
+  TAGS("mlp --label tags --predict tags --folds 2 --units 8 --epochs 30"),
+  FORECAST("mlp --label sales --horizon 7 --encoder none --units 8 --epochs 5"),
+  SOUNDS("mlp --encoder none --folds 2 --units 4 --epochs 10");
 
   private static final List<String> TOWNS = List.of("Köln", "Lyon", "Porto", "");
   private static final List<String> THINGS = List.of("film", "café", "hotel", "book", "trip");
@@ -45,20 +51,25 @@ enum ModelToRecord {
 
   /** Writes into an empty folder, and returns the path for {@code trainyard train}. */
   Path writeData(Path folder, Random random) throws IOException {
-    return this == PICTURES
-        ? writePictures(folder, random)
-        : Files.writeString(folder.resolve("data.csv"), table(120, random));
+    return switch (this) {
+      case PICTURES -> writePictures(folder, random);
+      case SOUNDS -> writeClips(folder, random);
+      default -> Files.writeString(folder.resolve("data.csv"), table(120, random));
+    };
   }
 
   String contentType() {
-    return this == PICTURES ? "application/json" : "text/csv";
+    return this == PICTURES || this == SOUNDS ? "application/json" : "text/csv";
   }
 
   /** The body of a request for predictions. */
   String newItems(Random random) throws IOException {
     return switch (this) {
       case CLASSES -> table(8, random) + "K999,Atlantis,1950-01-01,90000,maybe,basic\n";
-      case NUMBER -> table(8, random) + "Atlantis,90000,1\n";
+      case NUMBER, TREES -> table(8, random) + "Atlantis,90000,1\n";
+      case TAGS -> table(8, random) + "9000,1,big\n";
+      case FORECAST -> table(130, random);
+      case SOUNDS -> Json.text(Map.of("items", List.of(clip(0.3, random), clip(2.9, random))));
       case TEXTS -> table(8, random) + "Zwölf Boxkämpfer jagen Viktor quer über den Deich,happy\n";
       case RECORDINGS -> table(4, random) + lines(32, t -> "99," + t + ",500,-" + t + "00,slow");
       case PICTURES -> {
@@ -73,10 +84,12 @@ enum ModelToRecord {
     return switch (this) {
       case CLASSES ->
           "customer,town,since,visits,member,plan\n" + lines(items, i -> customer(i, random));
-      case NUMBER -> "town,area,price\n" + lines(items, i -> house(random));
+      case TAGS -> "size,age,tags\n" + lines(items, i -> tagged(random));
+      case FORECAST -> "date,store,sales\n" + lines(2 * items, i -> day(i, random));
+      case NUMBER, TREES -> "town,area,price\n" + lines(items, i -> house(random));
       case TEXTS -> "review,mood\n" + lines(items, i -> review(i, random));
       case RECORDINGS -> "id,time,x,y,label\n" + lines(items / 2 * 32, i -> step(i, random));
-      case PICTURES -> throw new IllegalStateException("pictures are no table");
+      case PICTURES, SOUNDS -> throw new IllegalStateException(this + " are no table");
     };
   }
 
@@ -100,6 +113,35 @@ enum ModelToRecord {
     int town = random.nextInt(4);
     int area = 30 + random.nextInt(170);
     return TOWNS.get(town) + "," + area + "," + (area * (2000 + 300 * town) + random.nextInt(9000));
+  }
+
+  private static String tagged(Random random) {
+    int size = random.nextInt(100);
+    int age = random.nextInt(100);
+    return size + "," + age + "," + (size > 50 ? "big" : "small") + (age > 40 ? "|old" : "");
+  }
+
+  private static String day(int row, Random random) {
+    int day = row / 2;
+    int sales = 50 * (1 + row % 2) + 10 * (day % 7) + random.nextInt(9);
+    return LocalDate.of(2024, 1, 1).plusDays(day) + "," + TOWNS.get(row % 2) + "," + sales;
+  }
+
+  private static Path writeClips(Path folder, Random random) throws IOException {
+    for (int i = 0; i < 30; i++) {
+      Path pitch = Files.createDirectories(folder.resolve(i % 2 == 0 ? "low" : "high"));
+      Files.write(pitch.resolve(i + ".wav"), PlainWav.of(clip(0.3 + i % 2, random)));
+    }
+    return folder;
+  }
+
+  /** A tenth of a second. */
+  private static float[] clip(double radiansPerSample, Random random) {
+    float[] samples = new float[SoundPreparation.RATE / 10];
+    for (int i = 0; i < samples.length; i++) {
+      samples[i] = (float) (Math.sin(radiansPerSample * i) / 2 + 0.05 * random.nextGaussian());
+    }
+    return samples;
   }
 
   private static String review(int row, Random random) {

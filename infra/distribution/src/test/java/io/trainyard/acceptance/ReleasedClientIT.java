@@ -203,6 +203,27 @@ class ReleasedClientIT {
     }
   }
 
+  @Test
+  void readsWhatCameWithVersion030(@TempDir Path data) throws IOException {
+    assumeTrue(release.history().contains(Release.V0_3_0), "This client is older.");
+    Path table = ModelToRecord.TAGS.writeData(data, new Random(release.version.hashCode()));
+    String name = "changed-by-" + release.version.replace('.', '-');
+    String[] add = {"dataset", "add", table.toString(), "--name", name, "--predict", "tags"};
+    assertThat(cluster.trainyard(add).exitCode()).isZero();
+    String earlier = seenRun("MLP on a table").at("/view/runId").asText();
+    String later = seenRun("chosen by the master").at("/view/runId").asText();
+
+    JsonNode more = client.run(cluster, "ChangeAndCompare", name, later, earlier);
+
+    assertThat(more.at("/version/version/number").asInt()).isEqualTo(2);
+    assertThat(more.at("/versions/datasets")).hasSize(2);
+    assertThat(more.at("/improvement/sinceRunId").asText()).isEqualTo(earlier);
+    assertThat(more.at("/improvement/sharedItems").asInt()).isPositive();
+    assertThat(more.at("/encoders/forecasters").findValuesAsText("name")).contains("chronos-2");
+    assertThat(seenRun("forecast").at("/view/result/estimate/span")).isNotEmpty();
+    assertThat(seenRun("tags as the label").at("/view/predictsTags").asBoolean()).isTrue();
+  }
+
   private static void assertAssessed(JsonNode assessments) {
     for (String run : RUN_IDS.values()) {
       JsonNode result = seen.path("runs").path(run).at("/view/result");
