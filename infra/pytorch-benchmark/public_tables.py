@@ -1,7 +1,8 @@
 """The public tables that tables.py measures on, from the R packages that Rdatasets collects.
 
 Defaults may be chosen on DEVELOPMENT. UNSEEN was picked by the descriptions alone and is only for
-reporting. Only ids and columns that restate the label or follow from it are dropped.
+reporting: a table stays there once it is measured, also if its result leads to a new rule.
+Only ids and columns that restate the label or follow from it are dropped.
 `rdatasets.descr(package, name)` describes a table and cites its source in full.
 """
 
@@ -80,17 +81,9 @@ DEVELOPMENT = [
         ("Name.of.Covered.Entity", "Business.Associate.Present", "Web.Description"),
         dates=("Breach.Submission.Date",),
     ),
-    # European Social Survey, round 9.
-    Table(
-        "stevedata",
-        "ESS9GB",
-        "immigsent",
-        ("idno", "imbgeco", "imueclt", "imwbcnt"),
-        dates=("stintrvw", "endintrvw"),
-    ),
 ]
 
-# The first nine are untidy: they have gaps, dates, codes or categories with many values.
+# The first ten are untidy: they have gaps, dates, codes or categories with many values.
 UNSEEN = [
     # FLACSO/Chile's survey before the plebiscite of 1988.
     Table("carData", "Chile", "vote"),
@@ -125,6 +118,14 @@ UNSEEN = [
         "comb_mpg",
         ("model_type_index", "city_mpg", "hwy_mpg", "guzzler"),
         dates=("release_date",),
+    ),
+    # European Social Survey, round 9.
+    Table(
+        "stevedata",
+        "ESS9GB",
+        "immigsent",
+        ("idno", "imbgeco", "imueclt", "imwbcnt"),
+        dates=("stintrvw", "endintrvw"),
     ),
     # European Social Survey, round 10, without its sampling design, which follows from the age.
     Table(
