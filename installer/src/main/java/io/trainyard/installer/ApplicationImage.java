@@ -102,6 +102,11 @@ record ApplicationImage(Path sources, Path app, String version, Instant modified
     BillOfMaterials bill = BillOfMaterials.of(bills, others, inside.resolve("inside.json"));
     bill.write(app.resolve("bill-of-materials.cdx.json"), version, modifiedTime.toString());
     notices.write(app.resolve("THIRD-PARTY-NOTICES.txt"), bill.parts().values());
+    SourceOffer offer =
+        new SourceOffer(version, SourceOffer.runtimeOfThisJava(), bill.parts().values());
+    Files.writeString(
+        app.resolve(SourceOffer.FILE),
+        offer.fill(Files.readString(inside.resolve(SourceOffer.FILE))));
   }
 
   private List<Path> jars() throws IOException {

@@ -35,7 +35,7 @@ record BomComponent(JsonNode json) {
         + site();
   }
 
-  private String licences() {
+  String licences() {
     List<String> names = new ArrayList<>();
     for (JsonNode choice : json.path("licenses")) {
       JsonNode licence = choice.path("license");

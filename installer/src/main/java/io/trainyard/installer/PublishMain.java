@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Adds the bill of materials and the checksums to the packages. Arguments: the folder with the
- * packages, the image's app folder, the version.
+ * Adds the bill of materials, the source offer and the checksums to the packages. Arguments: the
+ * folder with the packages, the image's app folder, the version.
  */
 public final class PublishMain {
   /** Part of the file names, because the packages of several systems are published together. */
@@ -31,6 +31,10 @@ public final class PublishMain {
     Files.copy(
         Path.of(args[1], "bill-of-materials.cdx.json"),
         packages.resolve("trainyard-" + args[2] + "-" + SYSTEM + ".cdx.json"),
+        StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(
+        Path.of(args[1], SourceOffer.FILE),
+        packages.resolve("trainyard-" + args[2] + "-" + SYSTEM + "-" + SourceOffer.FILE),
         StandardCopyOption.REPLACE_EXISTING);
     for (Path installer : files(packages)) {
       String name = installer.getFileName().toString();
