@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.trainyard</groupId>
     <artifactId>trainyard</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -56,6 +56,33 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Class paths take every jar of their folder, also those that an earlier version has built. -->
+            <id>jars-of-other-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${trainyard.home}/lib</directory>
+                  <includes>
+                    <include>%regex[[a-z]+.(cli|tools|local-cluster|client|contract|node|data|engine|simd|desktop|child|kafka|cassandra)-[0-9].*jar]</include>
+                  </includes>
+                  <excludes>
+                    <exclude>*/*-${project.version}.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>

@@ -178,7 +178,7 @@ final class Gateway implements AutoCloseable {
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
     // First, because no other remedy helps with a wrong token, and strangers learn nothing.
     members.checkInvitation(request.secret());
-    checkVersion(request);
+    ProgramProtocol.OWN.admit(request.protocolOrUnstated());
     String name = request.name();
     if (name == null || !ComputerName.isValid(name)) {
       throw new GatewayRefusal(
@@ -206,7 +206,7 @@ final class Gateway implements AutoCloseable {
 
   private Forwarding connect(GatewayRequest request) throws IOException {
     String computer = computer(request);
-    checkVersion(request);
+    ProgramProtocol.OWN.admit(request.protocolOrUnstated());
     String address = config.services().get(String.valueOf(request.name()));
     if (address == null) {
       throw new GatewayRefusal("The cluster has no service " + request.name() + ".");
@@ -252,19 +252,6 @@ final class Gateway implements AutoCloseable {
     return MessageDigest.isEqual(
         Secrets.hash(request.secret()).getBytes(UTF_8),
         Secrets.hash(config.servicePassword()).getBytes(UTF_8));
-  }
-
-  /** Nodes stop working when they read data of a newer version. */
-  private static void checkVersion(GatewayRequest request) {
-    String own = GatewayRequest.ownVersion();
-    if (!request.version().equals(own)) {
-      throw new GatewayRefusal(
-          "This computer has Trainyard "
-              + request.version()
-              + ", but the cluster has "
-              + own
-              + "; install the same version on both.");
-    }
   }
 
   @Override

@@ -8,10 +8,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secret that of the token for {@link Action#JOIN}, the service password for {@link
  *     Action#INVITE}, else that of the joined computer
- * @param version of the program that asks
+ * @param version always {@link #RELEASED_VERSION}
  * @param name of the computer for {@link Action#JOIN}, of the service for {@link Action#CONNECT}
+ * @param protocol of the program that asks; null from releases up to 0.3.0
  */
-record GatewayRequest(Action action, String secret, String version, @Nullable String name) {
+record GatewayRequest(
+    Action action,
+    String secret,
+    String version,
+    @Nullable String name,
+    @Nullable ProgramProtocol protocol) {
+  /** The gateways of all releases up to 0.3.0 refuse a request with any other text. */
+  static final String RELEASED_VERSION = "0.1.0-SNAPSHOT";
+
   /** What the gateway shall do. */
   enum Action {
     /** Create a token for one more computer. */
@@ -32,13 +41,11 @@ record GatewayRequest(Action action, String secret, String version, @Nullable St
   }
 
   GatewayRequest(Action action, String secret, @Nullable String name) {
-    this(action, secret, ownVersion(), name);
+    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN);
   }
 
-  /** The version of this program; empty if it runs from a class folder. */
-  static String ownVersion() {
-    return Objects.requireNonNullElse(
-        GatewayRequest.class.getPackage().getImplementationVersion(), "");
+  ProgramProtocol protocolOrUnstated() {
+    return protocol == null ? ProgramProtocol.UNSTATED : protocol;
   }
 
   @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,6 +172,49 @@ class GatewayTest {
     assertThatThrownBy(() -> client().connect(secret, "kafka-1"))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("does not answer");
+  }
+
+  @Test
+  void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
+    String secret = cluster.join(cluster.invite(), "laptop");
+    Map<String, String> request =
+        Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
+
+    assertThat(ask(request).problem()).isNull();
+  }
+
+  @Test
+  void sendsTheVersionThatReleasedGatewaysDemand() {
+    GatewayRequest request = new GatewayRequest(GatewayRequest.Action.JOIN, "secret", "laptop");
+
+    assertThat(Json.text(request)).contains("\"version\":\"0.1.0-SNAPSHOT\"");
+  }
+
+  @Test
+  void comparesProtocolsAndNotVersions() throws IOException {
+    int own = RecordCodec.NEWEST_PROTOCOL;
+
+    assertThat(connectAs(new ProgramProtocol("0.9.1", own, own))).isNull();
+    assertThat(connectAs(new ProgramProtocol("1.0.0", own + 1, own))).isNull();
+    assertThat(connectAs(new ProgramProtocol("0.2.5", own - 1, 2)))
+        .contains("Trainyard 0.2.5", "upgrade this computer");
+    assertThat(connectAs(new ProgramProtocol("2.0.0", own + 2, own + 1)))
+        .contains("Trainyard 2.0.0", "upgrade the sharing computer");
+  }
+
+  private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
+    String secret = cluster.join(cluster.invite(), "v" + protocol.version().replace('.', '-'));
+    return ask(new GatewayRequest(GatewayRequest.Action.CONNECT, secret, "", "redis", protocol))
+        .problem();
+  }
+
+  private GatewayAnswer ask(Object request) throws IOException {
+    try (Socket socket =
+        PinnedCertificate.socketsFor(fingerprint)
+            .createSocket("127.0.0.1", server.getLocalPort())) {
+      MessageLine.write(socket, request);
+      return MessageLine.read(socket, GatewayAnswer.class);
+    }
   }
 
   @Test

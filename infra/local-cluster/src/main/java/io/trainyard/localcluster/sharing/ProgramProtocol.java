@@ -1,0 +1,44 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.codec.RecordCodec;
+import java.util.Objects;
+
+/**
+ * What decides whether a computer can work in a cluster. Versions may differ as long as the
+ * computer's workers understand every record that the master may send.
+ *
+ * @param version only for messages
+ * @param newest the newest protocol of records that the program understands and sends
+ * @param oldestCluster the least {@code newest} of a cluster in which its workers can work
+ */
+record ProgramProtocol(String version, int newest, int oldestCluster) {
+  /**
+   * Releases up to 0.3.0 state no protocol and cannot be told apart, so all count as the last of
+   * them. An older one trains until it is offered a newer task, and then reports UPGRADE NEEDED.
+   */
+  static final ProgramProtocol UNSTATED = new ProgramProtocol("0.3.0 or earlier", 3, 2);
+
+  /** Sharing came with protocol 2. */
+  static final ProgramProtocol OWN =
+      new ProgramProtocol(
+          Objects.requireNonNullElse(
+              ProgramProtocol.class.getPackage().getImplementationVersion(), "(development build)"),
+          RecordCodec.NEWEST_PROTOCOL,
+          2);
+
+  /** Throws if the computer cannot work in a cluster of this program. */
+  void admit(ProgramProtocol computer) {
+    if (computer.newest < newest) {
+      throw refusal(computer, "this computer");
+    }
+    if (computer.oldestCluster > newest) {
+      throw refusal(computer, "the sharing computer");
+    }
+  }
+
+  private GatewayRefusal refusal(ProgramProtocol computer, String older) {
+    return new GatewayRefusal(
+        "This computer has Trainyard %s, which cannot work with the cluster's %s; upgrade %s."
+            .formatted(computer.version, version, older));
+  }
+}
