@@ -118,6 +118,7 @@
               <value>${project.version}</value>
               <regex>${version.pattern}</regex>
               <replacement>${version.replacement}</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
         </executions>
