@@ -150,6 +150,7 @@ x-cassandra-environment: &cassandra-environment
   # Pages of blobs are several MiB, and without the two *_in_flight settings this small heap refuses messages above
   # 10 MB. The thresholds make a query that reads too much fail instead of the node. A small ring needs less delay.
   # With batch, a write counts only when it is on disk; Cassandra then refuses the sync period of its own file.
+  # Memtables on the heap would stay there after their flush: docs/Cassandra.md.
   JVM_EXTRA_OPTS: >-
     -Dcassandra.ring_delay_ms=5000
     -Dcassandra.skip_wait_for_gossip_to_settle=0
@@ -163,7 +164,9 @@ x-cassandra-environment: &cassandra-environment
     -Dcassandra.settings.read_thresholds_enabled=true
     -Dcassandra.settings.local_read_size_fail_threshold=48MiB
     -Dcassandra.settings.coordinator_read_size_fail_threshold=48MiB
-    -Dcassandra.settings.memtable_heap_space=96MiB
+    -Dcassandra.settings.memtable_allocation_type=offheap_objects
+    -Dcassandra.settings.memtable_heap_space=32MiB
+    -Dcassandra.settings.memtable_offheap_space=96MiB
     -Dcassandra.settings.write_request_timeout=2000ms
     -Dcassandra.settings.read_request_timeout=5000ms
 

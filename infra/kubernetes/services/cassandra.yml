@@ -52,6 +52,8 @@ spec:
       commitlog_sync_period: 0ms
       native_transport_max_request_data_in_flight: 64MiB
       native_transport_max_request_data_in_flight_per_ip: 64MiB
+      # Memtables on the heap would stay there after their flush: docs/Cassandra.md.
+      memtable_allocation_type: offheap_objects
       read_thresholds_enabled: true
       local_read_size_fail_threshold: 48MiB
       coordinator_read_size_fail_threshold: 48MiB

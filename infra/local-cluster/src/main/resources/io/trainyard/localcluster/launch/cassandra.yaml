@@ -42,9 +42,11 @@ commitlog_sync: batch
 commitlog_segment_size: 32MiB
 commitlog_total_space: 256MiB
 disk_access_mode: standard
-memtable_allocation_type: heap_buffers
-memtable_heap_space: 96MiB
-memtable_offheap_space: 32MiB
+# Each thread that has written keeps a reference to the partition, even after its flush. On the heap,
+# that holds tens of MB of a large blob for each thread; native memory is freed at the flush anyway.
+memtable_allocation_type: offheap_objects
+memtable_heap_space: 32MiB
+memtable_offheap_space: 96MiB
 file_cache_size: 32MiB
 networking_cache_size: 32MiB
 key_cache_size: 8MiB

@@ -64,26 +64,25 @@ final class BlobPartTable implements PartReplicas {
 
   /** Writes all parts and waits; returns true if a quorum has each of them. */
   boolean write(String id, ByteBuffer stored) {
-    List<CompletableFuture<Boolean>> writes = new ArrayList<>();
+    PartWriter writer = writer(id);
     for (int part = 0; part < count(stored.remaining()); part++) {
-      writes.add(writePart(id, part, sliceOf(stored, part)));
+      writer.add(sliceOf(stored, part));
     }
-    return await(writes);
+    return writer.finish();
   }
 
   /** Writes parts while their bytes are made, and waits like {@link #write(String, ByteBuffer)}. */
   boolean write(String id, BlobContent content) throws IOException {
-    List<CompletableFuture<Boolean>> writes = new ArrayList<>();
-    try (OutputStream parts =
-        new BlobPartOutputStream(part -> writes.add(writePart(id, writes.size(), part)))) {
+    PartWriter writer = writer(id);
+    try (OutputStream parts = new BlobPartOutputStream(writer::add)) {
       content.writeTo(parts);
     }
-    return await(writes);
+    return writer.finish();
   }
 
-  private static boolean await(List<CompletableFuture<Boolean>> writes) {
-    CassandraSession.await(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
-    return writes.stream().allMatch(CompletableFuture::join);
+  private PartWriter writer(String id) {
+    return new PartWriter(
+        (part, bytes) -> writePart(id, part, bytes), MAX_IN_FLIGHT, SlowStoreRetry.REAL_TIME);
   }
 
   private CompletableFuture<Boolean> writePart(String id, int part, ByteBuffer bytes) {

@@ -122,7 +122,9 @@ final class BlobReader {
 
     private List<ByteBuffer> readRepaired(int from) {
       try {
-        return readVerified(blob, from, CassandraSession.await(partTable.read(blob.id(), from)));
+        return SlowStoreRetry.REAL_TIME.call(
+            () ->
+                readVerified(blob, from, CassandraSession.await(partTable.read(blob.id(), from))));
       } catch (CorruptBlobException e) {
         IntactBlob known = intact == null ? repair.repair(blob) : intact;
         intact = known;

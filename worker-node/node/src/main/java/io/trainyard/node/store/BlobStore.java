@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlobStore {
   private static final Logger log = LoggerFactory.getLogger(BlobStore.class);
+  private static final SlowStoreRetry RETRY = SlowStoreRetry.REAL_TIME;
 
   private final CassandraSession session;
   private final BlobTable blobTable;
@@ -62,7 +63,7 @@ public final class BlobStore {
    */
   public BlobRecord put(BlobKind kind, ByteBuffer raw, Map<String, String> attributes) {
     String id = Checksums.sha256(raw);
-    Optional<BlobRecord> known = blobTable.find(id).value();
+    Optional<BlobRecord> known = RETRY.call(() -> blobTable.find(id)).value();
     // An under-replicated, damaged or unreferenced blob is written again in full.
     if (known.isPresent() && known.get().isReusable()) {
       presentCounter.increment();
@@ -111,7 +112,7 @@ public final class BlobStore {
       content.writeTo(hashed);
     }
     String id = HexFormat.of().formatHex(digest.digest());
-    Optional<BlobRecord> known = blobTable.find(id).value();
+    Optional<BlobRecord> known = RETRY.call(() -> blobTable.find(id)).value();
     if (known.isPresent() && known.get().isReusable()) {
       presentCounter.increment();
       return writeRecord(known.get().storedAgain(clock.instant(), attributes));
@@ -125,7 +126,7 @@ public final class BlobStore {
     if (blob.underReplicated()) {
       repairMarks.add(RepairMarks.Kind.BLOB, blob.id());
     }
-    return blobTable.write(blob) || blob.underReplicated()
+    return RETRY.call(() -> blobTable.write(blob)) || blob.underReplicated()
         ? blob
         : writeRecord(blob.asUnderReplicated());
   }
@@ -159,10 +160,13 @@ public final class BlobStore {
    * @throws CorruptBlobException if every replica is damaged, or the blob does not exist
    */
   public void verify(String id) {
-    BlobRecord blob = find(id).orElseThrow(() -> new CorruptBlobException(id, "it is not there"));
+    BlobRecord blob =
+        RETRY
+            .call(() -> find(id))
+            .orElseThrow(() -> new CorruptBlobException(id, "it is not there"));
     if (blob.codec() == BlobCompression.NONE) {
       reader.verify(blob);
-    } else if (readRaw(id).isEmpty()) {
+    } else if (RETRY.call(() -> readRaw(id)).isEmpty()) {
       throw new CorruptBlobException(id, "it is gone");
     }
   }

@@ -3,6 +3,7 @@ package io.trainyard.node.store;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
+import com.datastax.oss.driver.api.core.NoNodeAvailableException;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.connection.HeartbeatException;
 import com.datastax.oss.driver.api.core.servererrors.OverloadedException;
@@ -12,6 +13,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /** Distinguishes driver failures that a retry or a weaker consistency may avoid from other ones. */
 final class CassandraFailures {
@@ -27,6 +29,19 @@ final class CassandraFailures {
         || cause instanceof OverloadedException
         || cause instanceof HeartbeatException
         || cause instanceof ClosedConnectionException;
+  }
+
+  /** Whether a request was sent, but got no answer in time. */
+  static boolean isSlow(TrainyardException failure) {
+    Throwable cause = failure.getCause();
+    return cause instanceof TimeoutException
+        || (cause != null && isUnavailable(cause) && !isDown(failure));
+  }
+
+  /** Whether a request was not even tried, because the nodes are known to be down. */
+  static boolean isDown(TrainyardException failure) {
+    return failure.getCause() instanceof NoNodeAvailableException
+        || failure.getCause() instanceof UnavailableException;
   }
 
   static Throwable unwrap(Throwable failure) {

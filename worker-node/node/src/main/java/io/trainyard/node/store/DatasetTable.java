@@ -73,7 +73,8 @@ public final class DatasetTable {
   }
 
   private boolean writeAndMark(String id, BoundStatement write) {
-    boolean full = CassandraSession.await(session.write(write));
+    boolean full =
+        SlowStoreRetry.REAL_TIME.call(() -> CassandraSession.await(session.write(write)));
     if (!full) {
       repairMarks.add(RepairMarks.Kind.DATASET, id);
     }

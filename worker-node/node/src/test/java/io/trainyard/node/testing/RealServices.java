@@ -39,7 +39,8 @@ public final class RealServices implements AutoCloseable {
   /** Tests empty and inspect Redis, which the user of the nodes must not. */
   private final ServiceLogin inspector = new ServiceLogin("tests", UUID.randomUUID().toString());
 
-  RealServices() throws IOException, InterruptedException {
+  /** For a test that needs services of its own; others use {@link RealServicesExtension}. */
+  public RealServices() throws IOException, InterruptedException {
     home = Files.createTempDirectory("trainyard-it-");
     Path folder = Files.createDirectories(TrainyardHome.open(home).localClusterFolder("data"));
     Files.writeString(
@@ -69,6 +70,11 @@ public final class RealServices implements AutoCloseable {
         serviceEndpoints.cassandraDatacenter(),
         1,
         new CassandraLogin(login.user(), login.password()));
+  }
+
+  /** The process of the Cassandra node. */
+  public long cassandraPid() {
+    return services.pid("cassandra-1");
   }
 
   /** A client that waits long enough for a busy machine. */
