@@ -132,6 +132,11 @@ final class TimedTrainingBackend implements TrainingBackend, AutoCloseable {
     }
 
     @Override
+    public Duration cpuTime() {
+      return Duration.ZERO;
+    }
+
+    @Override
     public long steps() {
       return epoch.get();
     }

@@ -11,18 +11,25 @@ final class HangDetector {
   static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration LEAST_WORK = Duration.ofMillis(100);
 
+  /** After a longer time without a check, the supervisor did not run either, so it counts anew. */
+  private static final Duration LONGEST_GAP = Duration.ofSeconds(10);
+
   private Duration worked = Duration.ZERO;
   private Instant since;
+  private Instant checked;
 
   HangDetector(Instant started) {
     this.since = started;
+    this.checked = started;
   }
 
   /**
    * @param cpuTime that the process has used since its start
    */
   boolean isHanging(Duration cpuTime, Instant now) {
-    if (cpuTime.minus(worked).compareTo(LEAST_WORK) >= 0) {
+    boolean slept = now.isAfter(checked.plus(LONGEST_GAP));
+    checked = now;
+    if (slept || cpuTime.minus(worked).compareTo(LEAST_WORK) >= 0) {
       worked = cpuTime;
       since = now;
     }

@@ -131,6 +131,11 @@ final class SupervisedService {
     }
   }
 
+  /** A node that waits for another one needs no processor time, but does not hang. */
+  void excuseIdleTime() {
+    hangDetector = new HangDetector(clock.instant());
+  }
+
   private void startNow() {
     poller.reset();
     failedChecks = 0;

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the services of the local cluster running. Starts the data services first and the nodes
@@ -117,6 +118,7 @@ final class Supervisor {
   }
 
   void tick() {
+    excuseWorkersWhileAMasterStarts();
     services.forEach(SupervisedService::tick);
     services.removeIf(SupervisedService::reportIfRetired);
     switch (phase) {
@@ -134,6 +136,17 @@ final class Supervisor {
 
   List<ServiceStatus> status() {
     return services.stream().map(this::statusOf).toList();
+  }
+
+  /** Workers wait for the tables that a master creates. */
+  private void excuseWorkersWhileAMasterStarts() {
+    if (ofKind(ServiceKind.MASTER).anyMatch(master -> master.state() instanceof Starting)) {
+      ofKind(ServiceKind.WORKER).forEach(SupervisedService::excuseIdleTime);
+    }
+  }
+
+  private Stream<SupervisedService> ofKind(ServiceKind kind) {
+    return services.stream().filter(service -> service.service().kind() == kind);
   }
 
   private void checkStart() {

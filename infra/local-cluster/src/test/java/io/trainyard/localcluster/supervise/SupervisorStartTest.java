@@ -110,6 +110,33 @@ class SupervisorStartTest extends SupervisorFixture {
     assertThat(supervisor.phase()).isEqualTo(LocalClusterPhase.READY);
   }
 
+  @Test
+  void doesNotRestartAStartingNodeBecauseTheComputerWasFrozen() {
+    readyServices.addAll(Set.of("kafka-1", "cassandra-1", "redis", "master-1", "worker-1"));
+    supervisor.start();
+    ticks(6);
+    FakeServiceProcess starting = child("worker-2");
+
+    clock.move(Duration.ofSeconds(25));
+    workAndWait(starting, Duration.ZERO, 19);
+    assertThat(starting.killed).isFalse();
+    workAndWait(starting, Duration.ZERO, 2);
+
+    assertThat(starting.killed).isTrue();
+  }
+
+  @Test
+  void doesNotRestartAWorkerThatWaitsForASlowMaster() {
+    readyServices.addAll(Set.of("kafka-1", "cassandra-1", "redis"));
+    supervisor.start();
+    ticks(6);
+    FakeServiceProcess waiting = child("worker-2");
+
+    workAndWait(child("master-1"), Duration.ofMillis(60), 30);
+
+    assertThat(waiting.killed).isFalse();
+  }
+
   private void workAndWait(FakeServiceProcess process, Duration workPerSecond, int seconds) {
     for (int second = 0; second < seconds; second++) {
       process.cpuTime = process.cpuTime.plus(workPerSecond);

@@ -130,8 +130,11 @@ final class AttemptController implements TrainingSessionListener {
       return;
     }
     setSuspended(!mayTrain());
-    if (stallDetector.tick(session.steps(), suspended || session.isWaiting())) {
-      handOverAndExit(EndReasons.STALLED);
+    boolean idle = suspended || session.isWaiting();
+    switch (stallDetector.tick(session.steps(), session.cpuTime(), idle)) {
+      case HANGS -> handOverAndExit(EndReasons.STALLED);
+      case LONG_STEP -> log(Level.INFO, "still computing; this step takes long");
+      case NOTHING -> {}
     }
   }
 

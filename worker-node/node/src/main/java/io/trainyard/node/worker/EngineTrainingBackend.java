@@ -31,7 +31,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private final String device;
   private final Predicate<String> sharesCores;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("run", task));
+      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(TrainingThreads.RUN, task));
   private final CurrentHelp help = new CurrentHelp(this::helperSession, thread, System::nanoTime);
 
   /**

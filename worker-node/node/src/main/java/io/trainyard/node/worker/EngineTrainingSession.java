@@ -87,6 +87,11 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   @Override
+  public Duration cpuTime() {
+    return TrainingThreads.cpuTime();
+  }
+
+  @Override
   public long steps() {
     return control.steps();
   }

@@ -2,6 +2,7 @@ package io.trainyard.node.worker;
 
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.Steering;
+import java.time.Duration;
 import java.util.List;
 
 /** The training of one attempt, as the worker controls it. Thread-safe; never blocks. */
@@ -26,6 +27,11 @@ public interface TrainingSession {
 
   /** Number of steps done, of any kind. Grows as long as the training makes progress. */
   long steps();
+
+  /**
+   * Processor time of the threads that train. Grows as long as they compute, even within a step.
+   */
+  Duration cpuTime();
 
   /** Whether it waits for a store or for {@link #begin}, so that no progress is expected. */
   boolean isWaiting();

@@ -348,6 +348,11 @@ final class SeededTrainingSession implements TrainingSession {
   }
 
   @Override
+  public Duration cpuTime() {
+    return Duration.ZERO;
+  }
+
+  @Override
   public long steps() {
     return steps;
   }

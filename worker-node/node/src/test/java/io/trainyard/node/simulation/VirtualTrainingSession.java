@@ -34,6 +34,7 @@ public final class VirtualTrainingSession implements TrainingSession {
   private final List<Steering> applied = new ArrayList<>();
   private List<Steering> pending = List.of();
   private long total;
+  private Duration cpuTime = Duration.ZERO;
   private long iteration;
   private long saved;
   private long steps;
@@ -276,6 +277,16 @@ public final class VirtualTrainingSession implements TrainingSession {
         total,
         loss,
         null);
+  }
+
+  @Override
+  public Duration cpuTime() {
+    return cpuTime;
+  }
+
+  /** Uses the processor without making a step. */
+  public void compute(Duration time) {
+    cpuTime = cpuTime.plus(time);
   }
 
   @Override

@@ -2,6 +2,10 @@ package io.trainyard.node.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.node.worker.StallDetector.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StallDetectorTest {
@@ -9,7 +13,7 @@ class StallDetectorTest {
 
   @Test
   void reportsAStallAfterSixtyTicksWithoutAStep() {
-    stallDetector.tick(1, false);
+    hangs(1, false);
 
     assertThat(ticksUntilHang(1)).isEqualTo(60);
   }
@@ -17,7 +21,7 @@ class StallDetectorTest {
   @Test
   void ignoresTicksWhileTheTrainingIsSuspended() {
     for (int i = 0; i < 1000; i++) {
-      assertThat(stallDetector.tick(0, true)).isFalse();
+      assertThat(hangs(0, true)).isFalse();
     }
     assertThat(ticksUntilHang(0)).isEqualTo(60);
   }
@@ -26,17 +30,50 @@ class StallDetectorTest {
   void allowsSlowTrainingsTwentyTimesTheUsualStepDuration() {
     for (int step = 1; step <= 40; step++) {
       for (int i = 0; i < 9; i++) {
-        stallDetector.tick(step - 1, false);
+        hangs(step - 1, false);
       }
-      stallDetector.tick(step, false);
+      hangs(step, false);
     }
 
     assertThat(ticksUntilHang(40)).isEqualTo(200);
   }
 
+  @Test
+  void aStepMayTakeHoursOnABusyComputer() {
+    List<Finding> findings = computeWithoutAStep(Duration.ofMillis(60), 7200);
+
+    assertThat(findings).doesNotContain(Finding.HANGS);
+    assertThat(findings).filteredOn(Finding.LONG_STEP::equals).hasSize(240);
+  }
+
+  @Test
+  void anEndlessLoopHangsAfterFifteenMinutesOnAnyNumberOfCores() {
+    assertThat(computeWithoutAStep(Duration.ofSeconds(8), 1000).indexOf(Finding.HANGS) + 1)
+        .isEqualTo(900);
+  }
+
+  @Test
+  void pollingIsNoWork() {
+    List<Finding> findings = computeWithoutAStep(Duration.ofMillis(2), 100);
+
+    assertThat(findings.indexOf(Finding.HANGS) + 1).isEqualTo(60);
+    assertThat(findings).doesNotContain(Finding.LONG_STEP);
+  }
+
+  private List<Finding> computeWithoutAStep(Duration perTick, int ticks) {
+    hangs(1, false);
+    return IntStream.rangeClosed(1, ticks)
+        .mapToObj(tick -> stallDetector.tick(1, perTick.multipliedBy(tick), false))
+        .toList();
+  }
+
+  private boolean hangs(long steps, boolean idle) {
+    return stallDetector.tick(steps, Duration.ZERO, idle) == Finding.HANGS;
+  }
+
   private int ticksUntilHang(long steps) {
     int ticks = 1;
-    while (!stallDetector.tick(steps, false)) {
+    while (!hangs(steps, false)) {
       ticks++;
     }
     return ticks;

@@ -51,6 +51,21 @@ class WorkerHandOverTest {
   }
 
   @Test
+  void aTrainingThatComputesSlowlyWithoutAStepIsStalledOnlyWhenItStopsComputing() {
+    VirtualWorker worker = scenario.training("w1");
+    training(worker).hang();
+
+    for (int second = 0; second < 300; second++) {
+      training(worker).compute(Duration.ofMillis(60));
+      scenario.advance(Duration.ofSeconds(1));
+    }
+    assertThat(worker.endedBecause()).isNull();
+    scenario.advance(Duration.ofSeconds(64));
+
+    assertThat(worker.endedBecause()).isEqualTo(EndReasons.STALLED);
+  }
+
+  @Test
   void aTrainingThatWaitsForTheStoreIsNotStalled() {
     VirtualWorker worker = scenario.training("w1");
     scenario.store.disconnect();
