@@ -18,8 +18,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class PartWriterTest {
-  private static final RuntimeException TIMEOUT = new DriverTimeoutException("2 s");
-
+  private final RuntimeException timeout = new DriverTimeoutException("2 s");
   private final List<Integer> sent = new ArrayList<>();
   private final Queue<RuntimeException> failuresOfFirstPart = new ArrayDeque<>();
   private Duration waited = Duration.ZERO;
@@ -31,7 +30,7 @@ class PartWriterTest {
 
   @Test
   void sendsNothingNewWhileItRepeatsAPart() {
-    failuresOfFirstPart.addAll(List.of(TIMEOUT, new NoNodeAvailableException(), TIMEOUT));
+    failuresOfFirstPart.addAll(List.of(timeout, new NoNodeAvailableException(), timeout));
 
     assertThat(write(4)).isTrue();
 
@@ -41,7 +40,7 @@ class PartWriterTest {
 
   @Test
   void givesUpAfterTwoMinutesAndSendsNoFurtherPart() {
-    failuresOfFirstPart.addAll(Collections.nCopies(1000, TIMEOUT));
+    failuresOfFirstPart.addAll(Collections.nCopies(1000, timeout));
 
     assertThatThrownBy(() -> write(400)).isInstanceOf(TrainyardException.class);
     assertThatThrownBy(() -> write(1)).isInstanceOf(IllegalStateException.class);
