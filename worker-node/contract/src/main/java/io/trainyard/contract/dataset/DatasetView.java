@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     test items stay apart
  * @param tagLabel set if the label is tags, each of which counts as a class
  * @param version null for the first version
+ * @param allowedChanges only in the list of a dataset's versions, and not from older masters
  */
 public record DatasetView(
     String id,
@@ -57,7 +58,19 @@ public record DatasetView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer learnedColumns,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VersionInfo version) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VersionInfo version,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AllowedChanges allowedChanges) {
+  public DatasetView {
+    itemShape = List.copyOf(itemShape);
+    labels = List.copyOf(labels);
+    warnings = List.copyOf(warnings);
+    kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
+    classItems = classItems == null ? List.of() : List.copyOf(classItems);
+    otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
+    textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+  }
+
+  @SuppressWarnings("NullAway") // The canonical constructor replaces null.
   public DatasetView(
       String id,
       String name,
@@ -84,31 +97,33 @@ public record DatasetView(
       @Nullable Boolean foldsLearnAll,
       @Nullable TagLabel tagLabel,
       @Nullable VersionInfo version) {
-    this.id = id;
-    this.name = name;
-    this.source = source;
-    this.synthetic = synthetic;
-    this.storedAt = storedAt;
-    this.itemShape = List.copyOf(itemShape);
-    this.classes = classes;
-    this.labels = List.copyOf(labels);
-    this.trainingItems = trainingItems;
-    this.validationItems = validationItems;
-    this.testItems = testItems;
-    this.chunks = chunks;
-    this.rawBytes = rawBytes;
-    this.storedBytes = storedBytes;
-    this.copies = copies;
-    this.warnings = List.copyOf(warnings);
-    this.kind = kind == null ? DatasetManifest.IMAGE_CLASSIFICATION : kind;
-    this.classItems = classItems == null ? List.of() : List.copyOf(classItems);
-    this.otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
-    this.textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
-    this.numberLabel = numberLabel;
-    this.learnedColumns = learnedColumns;
-    this.foldsLearnAll = foldsLearnAll;
-    this.tagLabel = tagLabel;
-    this.version = version;
+    this(
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        trainingItems,
+        validationItems,
+        testItems,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        warnings,
+        kind,
+        classItems,
+        otherNames,
+        textColumns,
+        numberLabel,
+        learnedColumns,
+        foldsLearnAll,
+        tagLabel,
+        version,
+        null);
   }
 
   /** Creates the view of a dataset whose test items stay apart. */
@@ -320,14 +335,14 @@ public record DatasetView(
 
   /** A copy of this view with another number of copies. */
   public DatasetView withCopies(int held) {
-    return with(name, otherNames, held);
+    return with(name, otherNames, held, allowedChanges);
   }
 
   /** A copy of this view that has this name, too. */
   public DatasetView withName(String further) {
     List<String> all = new ArrayList<>(otherNames);
     all.add(further);
-    return hasName(further) ? this : with(name, all, copies);
+    return hasName(further) ? this : with(name, all, copies, allowedChanges);
   }
 
   /** A copy of this view without this name, which must not be the only one. */
@@ -335,10 +350,15 @@ public record DatasetView(
     List<String> left = new ArrayList<>(otherNames);
     left.add(0, name);
     left.remove(unwanted);
-    return with(left.get(0), left.subList(1, left.size()), copies);
+    return with(left.get(0), left.subList(1, left.size()), copies, allowedChanges);
   }
 
-  private DatasetView with(String newName, List<String> newOtherNames, int held) {
+  public DatasetView withAllowedChanges(AllowedChanges allowed) {
+    return with(name, otherNames, copies, allowed);
+  }
+
+  private DatasetView with(
+      String newName, List<String> newOtherNames, int held, @Nullable AllowedChanges allowed) {
     return new DatasetView(
         id,
         newName,
@@ -364,6 +384,7 @@ public record DatasetView(
         learnedColumns,
         foldsLearnAll,
         tagLabel,
-        version);
+        version,
+        allowed);
   }
 }

@@ -245,6 +245,16 @@ public enum ReasonCode {
   UNKNOWN_DATASET,
   /** Active runs or searches use the dataset (dataset). */
   DATASET_IN_USE,
+  /** MNIST and the synthetic digits have no versions. */
+  CHANGE_BUILT_IN,
+  /** The data of a forecast has no versions. */
+  CHANGE_FORECAST,
+  /** A dataset whose number labels 0.2.0 stored has no versions. */
+  CHANGE_ROUNDED_NUMBERS,
+  /** The dataset is too large for versions. */
+  CHANGE_TOO_MANY_ITEMS,
+  /** A dataset that is split by time takes no new items. */
+  ADD_TO_SPLIT_BY_TIME,
   /** Another dataset has the name (name). */
   NAME_TAKEN,
   /** The preview of an upload was saved, discarded or has expired. */

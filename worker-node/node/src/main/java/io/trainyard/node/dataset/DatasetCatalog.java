@@ -2,6 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -67,6 +68,21 @@ public final class DatasetCatalog implements MissingReplicaRepair.BlobReferences
   List<DatasetView> versions(DatasetView view) {
     List<DatasetView> found = VersionChains.of(table.all()).named(view.name());
     return found.isEmpty() ? List.of(view) : found;
+  }
+
+  /** Changes to any version are applied to the newest, which is the first. */
+  List<DatasetView> withAllowedChanges(List<DatasetView> versions) {
+    DatasetView newest = versions.get(0);
+    try {
+      AllowedChanges allowed = ChangeRules.of(newest, manifest(newest.id()));
+      return versions.stream().map(one -> one.withAllowedChanges(allowed)).toList();
+    } catch (TrainyardException e) {
+      log.atWarn()
+          .addKeyValue("dataset", newest.id())
+          .setCause(e)
+          .log("Versions are listed without the allowed changes");
+      return versions;
+    }
   }
 
   private List<DatasetRow> allWithQuorum(String ref) {

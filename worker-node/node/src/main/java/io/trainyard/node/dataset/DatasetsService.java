@@ -234,6 +234,11 @@ public final class DatasetsService implements Datasets {
   }
 
   @Override
+  public List<DatasetView> versionsWithAllowedChanges(String ref) {
+    return catalog.withAllowedChanges(versions(ref));
+  }
+
+  @Override
   public VersionAnswer addVersion(
       String base, VersionRequest changes, List<UploadedFile> files, Path scratch) {
     return versions.add(base, changes, files, scratch);

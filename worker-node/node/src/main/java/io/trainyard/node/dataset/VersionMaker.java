@@ -10,8 +10,6 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
-import io.trainyard.data.item.LabelCodec;
-import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.node.store.Checksums;
@@ -85,7 +83,7 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
                 : "Nothing would change, so no version was made. Correct a label, rename a class or add items.");
       }
       VersionLayout layout = new VersionLayout(plan, added);
-      checkSize(layout.items());
+      ChangeRules.checkSize(layout.items());
       notes.addAll(notes(plan, added, layout));
       PackedDataset packed =
           new VersionPacker(plan, added, layout, writer)
@@ -109,33 +107,10 @@ record VersionMaker(Function<String, DatasetManifest> manifests, Function<String
   }
 
   private void check(DatasetView parent, VersionRequest request, boolean adds) {
-    DatasetManifest manifest = manifests.apply(parent.id());
-    checkSize(manifest.items());
     if (request.note() != null && request.note().length() > MAX_NOTE) {
       throw VersionErrors.invalid("note", "A note can have at most %d characters.", MAX_NOTE);
     }
-    if (manifest.synthetic() || parent.name().equals(DatasetName.MNIST)) {
-      throw refused("MNIST and the synthetic digits cannot be changed. Add your own data instead.");
-    }
-    if (manifest.preparation() != null && manifest.preparation().forecastHorizon() != null) {
-      throw refused(
-          "The data of a forecast cannot be changed. Add the changed table as a new dataset.");
-    }
-    if (LabelCodec.of(manifest) instanceof LabelCodec.Level) {
-      throw refused(
-          "An earlier release stored the numbers of this dataset rounded. Add its files again under another name, and change that dataset.");
-    }
-    if (adds && manifest.groups() != null && manifest.groups().byTime()) {
-      throw refused(
-          "This dataset is tested on its latest items, so none can be added. Add the longer table as a new dataset.");
-    }
-  }
-
-  private static void checkSize(long items) {
-    if (items > SplitChoice.MAX_COMPARED) {
-      throw refused(
-          "A dataset with versions can have at most 2,000,000 items. Change the files, and add them as a new dataset.");
-    }
+    ChangeRules.check(parent, manifests.apply(parent.id()), adds);
   }
 
   private VersionPlan plan(List<DatasetView> chain, VersionRequest request) throws IOException {

@@ -39,6 +39,11 @@ public interface Datasets {
     return List.of(find(ref));
   }
 
+  /** The same, each with what a new version may change, which costs the read of a manifest. */
+  default List<DatasetView> versionsWithAllowedChanges(String ref) {
+    return versions(ref);
+  }
+
   /** Makes a new version. The caller deletes the files and the folder for temporary ones. */
   VersionAnswer addVersion(
       String base, VersionRequest changes, List<UploadedFile> files, Path scratch);

@@ -3,10 +3,13 @@ package io.trainyard.node.dataset;
 import static io.trainyard.node.dataset.VersionsFixture.correct;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionRequest;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.store.Checksums;
@@ -126,6 +129,10 @@ class DatasetVersionsIT extends DatasetsServiceFixture {
   @Test
   void syntheticDigitsHaveNoVersions() {
     String id = datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id();
+
+    assertThat(datasets.versionsWithAllowedChanges(id))
+        .map(DatasetView::allowedChanges)
+        .containsExactly(AllowedChanges.none(CodedReason.of(ReasonCode.CHANGE_BUILT_IN)));
 
     assertCode(
         ErrorCode.INVALID_DATASET,

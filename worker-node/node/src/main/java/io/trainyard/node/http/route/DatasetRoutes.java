@@ -43,7 +43,8 @@ public final class DatasetRoutes {
         .onExecutor(
             Route.DATASET_VERSIONS,
             executors.shortCalls(),
-            request -> new DatasetList(datasets.versions(ref(request)), List.of()))
+            request ->
+                new DatasetList(datasets.versionsWithAllowedChanges(ref(request)), List.of()))
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 

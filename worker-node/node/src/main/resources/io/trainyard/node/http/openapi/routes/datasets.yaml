@@ -105,7 +105,9 @@ routes:
 
   DATASET_VERSIONS:
     summary: List the versions of a dataset
-    description: Lists all versions of the dataset, newest first, each with what changed.
+    description: >-
+      Lists all versions of the dataset, newest first, each with what changed. `allowedChanges` says
+      whether a new version may have corrections and additions, and why not.
     errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
   DATASET_VERSION_ADD:
