@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogSearch.Shown;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class LogCard {
   private final ListView<Shown> list = new ListView<>(shown);
   private final TextField search = new TextField();
   private final Label state = new Label();
+  private final Selection selection = new Selection();
   private LogBuffer buffer = new LogBuffer();
   private final String key;
   private @Nullable PanelCard card;
@@ -116,6 +118,8 @@ public final class LogCard {
   }
 
   public void show(LogBuffer next) {
+    selection.changed();
+    searching = null;
     buffer = next;
     version = -1;
     shown.clear();
@@ -147,9 +151,10 @@ public final class LogCard {
     long at = from.version();
     searching =
         tasks.start(
-            BackgroundTask.unlisted(texts.get("run.log.search"), p -> query.find(from.lines()))
-                .onSuccess(found -> showResult(query, found, at))
-                .onFailure(failure -> searching = null));
+            selection.guard(
+                BackgroundTask.unlisted(texts.get("run.log.search"), p -> query.find(from.lines()))
+                    .onSuccess(found -> showResult(query, found, at))
+                    .onFailure(failure -> searching = null)));
   }
 
   private void showResult(LogSearch query, List<Shown> lines, long at) {

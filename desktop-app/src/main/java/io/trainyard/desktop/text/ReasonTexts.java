@@ -1,6 +1,7 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
@@ -47,6 +48,12 @@ public final class ReasonTexts {
   public static Optional<String> of(Translations texts, ModelDefaultsView model) {
     return Optional.ofNullable(model.reason())
         .map(sentence -> text(texts, model.codedReason(), sentence));
+  }
+
+  /** Why a dataset takes no changes, or no new items; empty if it takes all. */
+  public static Optional<String> of(Translations texts, AllowedChanges allowed) {
+    return Optional.ofNullable(allowed.reason())
+        .map(sentence -> text(texts, allowed.codedReason(), sentence));
   }
 
   /** What the search does, or why it has ended. */

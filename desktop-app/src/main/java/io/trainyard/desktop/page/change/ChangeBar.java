@@ -68,7 +68,7 @@ public final class ChangeBar extends VBox {
             () -> saver.save(/* train= */ true));
     build();
     page.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
-    Stream.of(changes.draft(), changes.versions(), saver.obstacle())
+    Stream.of(changes.draft(), changes.versions(), changes.limit(), saver.obstacle())
         .forEach(value -> value.addListener((Observable any) -> show()));
     show();
   }
@@ -105,7 +105,11 @@ public final class ChangeBar extends VBox {
     Optional<DatasetView> untrained = versions.flatMap(this::untrainedVersion);
     ChangeTexts words = new ChangeTexts(texts);
     boolean undoOnly = changes.canUndo() && draft.equals(Draft.EMPTY);
-    setVisible(versions.isPresent() && (changed || untrained.isPresent() || undoOnly));
+    // Version 0.3.0 offered changes that cannot be saved. They can still be discarded.
+    setVisible(
+        changes.refusesAll()
+            ? changed
+            : versions.isPresent() && (changed || untrained.isPresent() || undoOnly));
     summary.setText(
         changed
             ? texts.get("change.unsaved", words.of(draft.summary()))
@@ -114,9 +118,18 @@ public final class ChangeBar extends VBox {
                 .orElse(texts.get("change.none")));
     undo.setDisable(!changes.canUndo());
     discard.setVisible(changed);
-    save.setVisible(changed && savesOnly);
-    train.setVisible(changes.runId().isPresent() && (changed || untrained.isPresent()));
-    showObstacle(saver.obstacle().get());
+    save.setVisible(versions.isPresent() && changed && savesOnly);
+    train.setVisible(
+        versions.isPresent() && changes.runId().isPresent() && (changed || untrained.isPresent()));
+    showObstacle(saver.obstacle().get().or(this::refusal));
+  }
+
+  private Optional<VersionSaver.Obstacle> refusal() {
+    return changes
+        .limit()
+        .get()
+        .filter(any -> changes.refusesAll() || changes.draft().get().addsItems())
+        .map(why -> new VersionSaver.Obstacle(why, Optional.empty()));
   }
 
   /** The newest version, if the model has not learned it and no other run has. */

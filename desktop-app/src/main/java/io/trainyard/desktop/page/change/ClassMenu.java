@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.change;
 
 import io.trainyard.desktop.text.Translations;
+import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;
 import javafx.scene.control.MenuButton;
@@ -44,14 +45,15 @@ public final class ClassMenu extends MenuButton {
   private void fill() {
     String title = texts.get("change.rename");
     MenuItem rename = new MenuItem(title + "…");
+    Consumer<String> renameTo = changes.selection().guardAnswer(this::rename);
     rename.setOnAction(
-        event -> NameDialog.ask(this, texts, title, name(), text -> true).ifPresent(this::rename));
+        event -> NameDialog.ask(this, texts, title, name(), text -> true).ifPresent(renameTo));
     getItems().setAll(rename, new SeparatorMenuItem());
     for (String other : changes.labels().names(changes.draft().get())) {
       if (!other.equals(name())) {
         MenuItem merge = new MenuItem(texts.get("change.merge", other));
         merge.setMnemonicParsing(false);
-        merge.setOnAction(event -> rename(other));
+        merge.setOnAction(event -> renameTo.accept(other));
         getItems().add(merge);
       }
     }

@@ -1,12 +1,13 @@
 package io.trainyard.desktop.page.change;
 
+import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
+import io.trainyard.desktop.text.ReasonTexts;
 import java.net.HttpURLConnection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
@@ -39,7 +41,14 @@ public final class DatasetChanges implements AutoCloseable {
   private final Deque<Draft> earlier = new ArrayDeque<>();
   private final InvalidationListener settingsListener = settings -> readDraft();
   private final InvalidationListener clusterListener = snapshot -> loadAgain();
+  private final ReadOnlyObjectWrapper<Optional<String>> limit =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final Selection selection = new Selection();
   private String datasetId = "";
+
+  /** The dataset of the draft. During a switch, listeners run while it is still the one before. */
+  private String draftOwner = "";
+
   private Optional<String> runId = Optional.empty();
   private List<DatasetView> lastLoaded = List.of();
   private boolean loadFailed;
@@ -71,6 +80,29 @@ public final class DatasetChanges implements AutoCloseable {
 
   public ReadOnlyObjectProperty<Draft> draft() {
     return draft.getReadOnlyProperty();
+  }
+
+  /** Why the master takes no changes of this dataset, or no new items. */
+  public ReadOnlyObjectProperty<Optional<String>> limit() {
+    return limit.getReadOnlyProperty();
+  }
+
+  /** Whether the master has said that it takes no changes at all. */
+  public boolean refusesAll() {
+    return limit.get().isPresent() && versions.get().isEmpty();
+  }
+
+  public boolean takesItems() {
+    return versions.get().filter(now -> allowed(now.shown()).additions()).isPresent();
+  }
+
+  boolean shows(DatasetView dataset) {
+    return dataset.id().equals(datasetId);
+  }
+
+  /** Changes with the dataset. */
+  Selection selection() {
+    return selection;
   }
 
   public PageContext context() {
@@ -121,10 +153,14 @@ public final class DatasetChanges implements AutoCloseable {
   /** Switches to a dataset by its id; an empty one shows none. */
   public void open(String dataset, Optional<String> run) {
     if (!dataset.equals(datasetId) || !run.equals(runId)) {
+      if (!dataset.equals(datasetId)) {
+        selection.changed();
+      }
       datasetId = dataset;
       runId = run;
       earlier.clear();
       waiting = dataset.isEmpty() ? null : new ArrayList<>();
+      limit.set(Optional.empty());
       versions.set(Optional.empty());
       readDraft();
       load(() -> {});
@@ -137,24 +173,28 @@ public final class DatasetChanges implements AutoCloseable {
     loadFailed = false;
     if (!asked.isEmpty()) {
       context.start(
-          BackgroundTask.unlisted(
-                  asked, progress -> context.connection().client().datasets().versions(asked))
-              .onSuccess((DatasetList list) -> loaded(asked, list.datasets(), then))
-              .onFailure(this::failed));
+          selection.guard(
+              BackgroundTask.unlisted(
+                      asked, progress -> context.connection().client().datasets().versions(asked))
+                  .onSuccess((DatasetList list) -> loaded(asked, list.datasets(), then))
+                  .onFailure(this::failed)));
     }
   }
 
   private void loaded(String asked, List<DatasetView> all, Runnable then) {
-    if (asked.equals(datasetId)) {
-      lastLoaded = all;
-      versions.set(
-          all.stream()
-              .filter(one -> one.id().equals(asked) && canChange(one))
-              .findFirst()
-              .map(shown -> new Versions(shown, all)));
-      settle();
-      then.run();
-    }
+    lastLoaded = all;
+    Optional<DatasetView> shown = all.stream().filter(one -> one.id().equals(asked)).findFirst();
+    Runnable rest =
+        selection.guardAction(
+            () -> {
+              limit.set(shown.flatMap(one -> ReasonTexts.of(context.texts(), allowed(one))));
+              settle();
+              then.run();
+            });
+    // A listener may open another version.
+    versions.set(
+        shown.filter(one -> allowed(one).corrections()).map(one -> new Versions(one, all)));
+    rest.run();
   }
 
   /** Runs an action as soon as it is known whether the dataset can be changed. */
@@ -172,10 +212,9 @@ public final class DatasetChanges implements AutoCloseable {
     actions.forEach(Runnable::run);
   }
 
-  private static boolean canChange(DatasetView dataset) {
-    return !dataset.synthetic()
-        && !dataset.hasName(TaskRequest.DEFAULT_DATASET)
-        && !KindViews.of(dataset.kind()).forecasts();
+  /** A master that does not say it refuses only on saving. */
+  private static AllowedChanges allowed(DatasetView dataset) {
+    return Objects.requireNonNullElse(dataset.allowedChanges(), AllowedChanges.ALL);
   }
 
   /** A removed dataset, or a master without versions, leaves the page as it is without them. */
@@ -197,6 +236,7 @@ public final class DatasetChanges implements AutoCloseable {
 
   private void readDraft() {
     Draft stored = stored(datasetId);
+    draftOwner = datasetId;
     if (!stored.equals(draft.get())) {
       // Another page has changed it.
       earlier.clear();
@@ -216,6 +256,18 @@ public final class DatasetChanges implements AutoCloseable {
     }
   }
 
+  /** Makes changes to the dataset that is shown now, also when another one is shown by then. */
+  public Consumer<UnaryOperator<Draft>> changeLater() {
+    String owner = draftOwner;
+    return change -> {
+      if (owner.equals(draftOwner)) {
+        change(change);
+      } else {
+        store(owner, change.apply(stored(owner)));
+      }
+    };
+  }
+
   public void decide(Decision decision) {
     change(now -> now.with(List.of(decision)));
   }
@@ -223,7 +275,7 @@ public final class DatasetChanges implements AutoCloseable {
   /** Makes a change that belongs to the one before. */
   void amend(Draft next) {
     // A listener may open another dataset.
-    String owner = datasetId;
+    String owner = draftOwner;
     draft.set(next);
     store(owner, next);
   }
@@ -245,12 +297,15 @@ public final class DatasetChanges implements AutoCloseable {
     store(newId, now.movingOn(sent, stored(newId)));
   }
 
+  /** Version 0.3.0 may have stored changes for no dataset. */
   Draft stored(String dataset) {
-    return context.preferences().view("draft " + dataset, Draft.class, Draft.EMPTY);
+    return dataset.isEmpty()
+        ? Draft.EMPTY
+        : context.preferences().view("draft " + dataset, Draft.class, Draft.EMPTY);
   }
 
   private void store(String dataset, Draft next) {
-    if (next.equals(Draft.EMPTY)) {
+    if (next.equals(Draft.EMPTY) || dataset.isEmpty()) {
       context.preferences().forget("draft " + dataset);
     } else {
       context.preferences().remember("draft " + dataset, next);

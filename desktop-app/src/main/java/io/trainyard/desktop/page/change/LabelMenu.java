@@ -38,7 +38,7 @@ public final class LabelMenu extends MenuButton {
         event -> {
           if (changes.labels().numbers()) {
             hide();
-            Platform.runLater(this::typeNumber);
+            Platform.runLater(changes.selection().guardAction(this::typeNumber));
           }
         });
   }
@@ -46,21 +46,21 @@ public final class LabelMenu extends MenuButton {
   private void fill() {
     LabelSet labels = changes.labels();
     List<String> names = labels.names(changes.draft().get());
+    Consumer<String> pick =
+        changes.selection().guardAnswer(name -> give.accept(labels.picked(current.get(), name)));
     getItems().clear();
     for (String name : names) {
       CheckMenuItem item = new CheckMenuItem(name);
       item.setMnemonicParsing(false);
       item.setSelected(labels.tags() && labels.parts(current.get()).contains(name));
-      item.setOnAction(event -> give.accept(labels.picked(current.get(), name)));
+      item.setOnAction(event -> pick.accept(name));
       getItems().add(item);
     }
     Translations texts = changes.context().texts();
     String title = texts.get(labels.tags() ? "change.newTag" : "change.newClass");
     MenuItem typed = new MenuItem(title + "…");
     typed.setOnAction(
-        event ->
-            NameDialog.ask(this, texts, title, "", text -> true)
-                .ifPresent(name -> give.accept(labels.picked(current.get(), name))));
+        event -> NameDialog.ask(this, texts, title, "", text -> true).ifPresent(pick));
     getItems().add(typed);
   }
 
@@ -75,8 +75,9 @@ public final class LabelMenu extends MenuButton {
             "change.number",
             formats.amount(label.levels().lowest()),
             formats.amount(label.levels().highest()));
+    Consumer<String> typed = changes.selection().guardAnswer(give);
     NameDialog.ask(this, texts, title, "", text -> TypedNumber.read(text, formats).isPresent())
         .flatMap(text -> TypedNumber.read(text, formats))
-        .ifPresent(give);
+        .ifPresent(typed);
   }
 }

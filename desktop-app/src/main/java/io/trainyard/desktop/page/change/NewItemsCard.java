@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.scene.Node;
@@ -42,6 +44,7 @@ public final class NewItemsCard extends VBox {
   private final NewItemsViewModel viewModel;
   private final NewItemList list;
   private final Label hint = LabelFactory.wrapped("", "caption");
+  private final Label limit = LabelFactory.wrapped("", "muted");
   private final ProgressMeter meter = new ProgressMeter();
   private final HBox progress;
   private final Button retry;
@@ -71,7 +74,12 @@ public final class NewItemsCard extends VBox {
     build();
     viewModel.items().addListener((o, before, now) -> showItems(now));
     viewModel.proposals().proposing().addListener((o, before, now) -> now.ifPresent(this::follow));
-    Stream.of(changes.draft(), viewModel.proposals().proposing(), viewModel.proposals().failure())
+    Stream.of(
+            changes.draft(),
+            changes.versions(),
+            changes.limit(),
+            viewModel.proposals().proposing(),
+            viewModel.proposals().failure())
         .forEach(value -> value.addListener((Observable any) -> showState()));
     showState();
   }
@@ -79,16 +87,17 @@ public final class NewItemsCard extends VBox {
   private void build() {
     setId("new-items");
     FileButtons files = new FileButtons(texts, viewModel::add);
-    FlowPane tools =
-        new FlowPane(
-            8, 6, small(files.file()), small(files.folder()), labelRest, saveLabels, clear, retry);
-    Stream.of(hint, progress, retry, labelRest, saveLabels, clear, list, invitation)
+    Button file = small(files.file());
+    Button folder = small(files.folder());
+    Stream.of(file, folder).forEach(one -> one.disableProperty().bind(limit.visibleProperty()));
+    FlowPane tools = new FlowPane(8, 6, file, folder, labelRest, saveLabels, clear, retry);
+    Stream.of(limit, hint, progress, retry, labelRest, saveLabels, clear, list, invitation)
         .forEach(one -> one.managedProperty().bind(one.visibleProperty()));
     HBox.setHgrow(meter, Priority.ALWAYS);
     Stream.of(list, invitation).forEach(one -> setVgrow(one, Priority.ALWAYS));
     getStyleClass().add("card");
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
-    getChildren().addAll(tools, hint, progress, list, invitation);
+    getChildren().addAll(tools, limit, hint, progress, list, invitation);
   }
 
   private static Button small(Button button) {
@@ -112,18 +121,25 @@ public final class NewItemsCard extends VBox {
 
   private void dropped(List<Path> files, Runnable show) {
     Optional<DatasetChanges.Versions> target = changes.versions().get();
-    if (target.isEmpty()) {
+    if (target.isEmpty() || !changes.takesItems()) {
+      changes
+          .limit()
+          .get()
+          .ifPresent(
+              why ->
+                  context
+                      .notifications()
+                      .show(UserNotifications.Kind.INFO, texts.get("change.newInstead"), why));
       context.navigation().addData(files);
       return;
     }
     show.run();
     viewModel.add(files);
     // The drop may have been meant for the window.
+    Consumer<UnaryOperator<Draft>> change = changes.changeLater();
     Runnable instead =
         () -> {
-          if (target.equals(changes.versions().get())) {
-            changes.change(draft -> draft.withoutFiles(files));
-          }
+          change.accept(draft -> draft.withoutFiles(files));
           context.navigation().addData(files);
         };
     context
@@ -177,7 +193,9 @@ public final class NewItemsCard extends VBox {
     saveLabels.setVisible(!LabelTable.rows(draft).isEmpty());
     clear.setVisible(any || !draft.unlabelled().isEmpty());
     list.setVisible(any);
-    invitation.setVisible(!any && !proposing);
+    limit.setText(changes.limit().get().orElse(""));
+    limit.setVisible(changes.limit().get().isPresent());
+    invitation.setVisible(!any && !proposing && !limit.isVisible());
   }
 
   private void saveLabels() {

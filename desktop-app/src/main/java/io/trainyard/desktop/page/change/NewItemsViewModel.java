@@ -3,12 +3,15 @@ package io.trainyard.desktop.page.change;
 import io.trainyard.client.AddedFile;
 import io.trainyard.client.Additions;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -51,27 +54,28 @@ final class NewItemsViewModel {
     DatasetView dataset = changes.versions().get().orElseThrow().shown();
     List<String> names = changes.labels().names(changes.draft().get());
     List<String> known = Stream.concat(names.stream(), dataset.labels().stream()).toList();
+    Consumer<UnaryOperator<Draft>> change = changes.changeLater();
+    Runnable update = changes.selection().guardAction(this::update);
+    boolean model = changes.runId().isPresent();
     context.run(
         context.texts().get("change.adding", dataset.name()),
         progress -> Additions.of(given, known),
         files -> {
-          if (changes.versions().get().filter(now -> now.shown().equals(dataset)).isPresent()) {
-            changes.change(draft -> with(draft, files));
-            update();
-          }
+          change.accept(draft -> with(draft, files, dataset, model));
+          update.run();
         });
   }
 
-  private Draft with(Draft draft, List<AddedFile> files) {
+  private Draft with(Draft draft, List<AddedFile> files, DatasetView dataset, boolean model) {
     List<Decision> labelled = new ArrayList<>();
     Set<Subject> again = new HashSet<>();
     List<String> unlabelled = new ArrayList<>(draft.unlabelled());
     for (AddedFile file : files) {
       Subject subject = Subject.ofFile(file.path());
       String label = file.label();
-      if (label != null && !changes.labels().numbers()) {
+      if (label != null && !LabelSet.of(dataset).numbers()) {
         labelled.add(Decision.label(subject, draft.nameOf(label)));
-      } else if (changes.runId().isEmpty() && proposals.isTable(file.path())) {
+      } else if (!model && KindViews.of(dataset.kind()).isTable(file.path(), dataset)) {
         // Without a model, only saving reads a table.
         labelled.add(Decision.label(subject, null));
       } else {
@@ -80,7 +84,9 @@ final class NewItemsViewModel {
       }
     }
     // Another file may have the name of one that was saved.
-    proposals.forget(again);
+    if (changes.shows(dataset)) {
+      proposals.forget(again);
+    }
     return draft
         .only(one -> one.action() != Decision.Action.SAVED || !again.contains(one.subject()))
         .with(labelled)
@@ -90,7 +96,7 @@ final class NewItemsViewModel {
   private void update() {
     Draft draft = changes.draft().get();
     boolean shown = changes.versions().get().isPresent();
-    if (active && shown) {
+    if (active && changes.takesItems()) {
       proposals.askAboutNewFiles();
     }
     Set<String> unlabelled = Set.copyOf(draft.unlabelled());

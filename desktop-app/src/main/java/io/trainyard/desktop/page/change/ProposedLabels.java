@@ -58,6 +58,7 @@ final class ProposedLabels {
                 forget(Set.of());
                 cancel();
                 proposing.set(Optional.empty());
+                failure.set(Optional.empty());
               }
             });
   }
@@ -114,7 +115,7 @@ final class ProposedLabels {
             .map(NewItem::of);
   }
 
-  boolean isTable(Path file) {
+  private boolean isTable(Path file) {
     DatasetView dataset = changes.versions().get().orElseThrow().shown();
     return KindViews.of(dataset.kind()).isTable(file, dataset);
   }
@@ -123,7 +124,7 @@ final class ProposedLabels {
   List<Path> unanswered() {
     Draft draft = changes.draft().get();
     return draft.unlabelled().stream()
-        .filter(file -> changes.versions().get().isPresent() && changes.runId().isPresent())
+        .filter(file -> changes.takesItems() && changes.runId().isPresent())
         .filter(file -> !answered.containsKey(file))
         .map(Path::of)
         .filter(file -> isTable(file) || !isSaved(draft, Subject.ofFile(file)))
@@ -166,7 +167,7 @@ final class ProposedLabels {
                 .onSuccess(done -> {})
                 .onFailure(cause -> failure.set(Optional.of(cause))));
     proposing.set(Optional.of(task));
-    task.onEnd(() -> ended(task));
+    task.onEnd(changes.selection().guardAction(() -> ended(task)));
   }
 
   private void ended(RunningTask task) {

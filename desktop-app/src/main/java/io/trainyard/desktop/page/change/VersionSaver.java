@@ -154,7 +154,7 @@ final class VersionSaver {
   }
 
   private void failed(Attempt attempt, Exception failure) {
-    if (changes.versions().get().filter(now -> now.shown().equals(attempt.base())).isEmpty()) {
+    if (!changes.shows(attempt.base())) {
       context.notifications().failed(texts.get("change.saving", attempt.base().name()), failure);
       return;
     }

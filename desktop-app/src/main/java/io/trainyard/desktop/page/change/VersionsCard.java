@@ -7,8 +7,10 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -37,17 +39,25 @@ public final class VersionsCard extends VBox {
     setMinHeight(USE_PREF_SIZE);
     managedProperty().bind(Bindings.isNotEmpty(getChildren()));
     getStylesheets().add(StyleSheets.sheet("page/change/change.css"));
-    changes
-        .versions()
-        .addListener(
-            (o, before, now) -> getChildren().setAll(now.map(this::card).stream().toList()));
+    Stream.of(changes.versions(), changes.limit())
+        .forEach(value -> value.addListener((Observable any) -> show()));
   }
 
-  private Node card(DatasetChanges.Versions versions) {
+  private void show() {
+    Optional<DatasetChanges.Versions> versions = changes.versions().get();
+    Optional<String> limit = changes.limit().get();
     TitledCard card = new TitledCard(texts.get("change.versions"));
-    Button add = Buttons.of(Material2AL.ADD, texts.get("change.newItems"), addItems);
-    add.getStyleClass().add("small");
-    card.withAction(add);
+    if (changes.takesItems()) {
+      Button add = Buttons.of(Material2AL.ADD, texts.get("change.newItems"), addItems);
+      add.getStyleClass().add("small");
+      card.withAction(add);
+    }
+    versions.ifPresent(all -> fill(card, all));
+    limit.ifPresent(why -> card.getChildren().add(LabelFactory.wrapped(why, "muted")));
+    getChildren().setAll(versions.isPresent() || limit.isPresent() ? List.of(card) : List.of());
+  }
+
+  private void fill(TitledCard card, DatasetChanges.Versions versions) {
     for (DatasetView version : versions.all()) {
       Label name = LabelFactory.strong(version.versionName());
       name.setMinWidth(USE_PREF_SIZE);
@@ -63,6 +73,5 @@ public final class VersionsCard extends VBox {
           .forEach(name -> menus.getChildren().add(new ClassMenu(changes, name)));
       card.getChildren().add(menus);
     }
-    return card;
   }
 }

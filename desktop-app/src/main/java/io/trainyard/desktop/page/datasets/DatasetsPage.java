@@ -131,6 +131,7 @@ public final class DatasetsPage extends TitledPage {
               showSelected();
             });
     changes.versions().addListener((o, before, now) -> showSelected());
+    changes.limit().addListener((o, before, now) -> showSelected());
     changes.draft().addListener((o, before, now) -> showSelected());
     viewModel.loaded().addListener((o, before, now) -> showSelected());
     viewModel.samples().addListener((o, before, now) -> showSelected());
@@ -163,7 +164,7 @@ public final class DatasetsPage extends TitledPage {
             : "";
     changes.open(id, newestModelOf(id));
     trainBar.show(entry);
-    if (changes.draft().get().changesAnything()) {
+    if (changes.draft().get().changesAnything() && !changes.refusesAll()) {
       // It would train without the changes.
       trainBar.setVisible(false);
     }

@@ -11,6 +11,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.CoalescingRequest;
 import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.Translations;
@@ -20,7 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -51,6 +54,7 @@ final class DatasetsViewModel {
   private final CoalescingRequest<DatasetListing> listingQuery;
   private DatasetList stored = new DatasetList(List.of(), List.of());
   private UploadList stagedUploads = new UploadList(List.of());
+  private final Selection selection = new Selection();
   private @Nullable String savedId;
 
   /**
@@ -138,7 +142,7 @@ final class DatasetsViewModel {
     if (still.isPresent()) {
       selected.set(still);
     } else {
-      select(
+      show(
           all.stream()
               .filter(e -> !(e instanceof DatasetEntry.BeingStored))
               .findFirst()
@@ -159,13 +163,25 @@ final class DatasetsViewModel {
         all.stream().filter(entry -> entry.key().equals("dataset " + savedId)).findFirst();
     if (saved.isPresent()) {
       savedId = null;
-      select(saved.get());
+      show(saved.get());
     }
     return saved.isPresent();
   }
 
-  /** Selects an entry; null selects nothing. */
-  void select(@Nullable DatasetEntry entry) {
+  /** Changes when the user selects another entry, and not when an entry goes. */
+  Selection selection() {
+    return selection;
+  }
+
+  void select(DatasetEntry entry) {
+    if (!isSelected(entry)) {
+      selection.changed();
+      savedId = null;
+    }
+    show(entry);
+  }
+
+  private void show(@Nullable DatasetEntry entry) {
     samples.set(Optional.empty());
 
     selected.set(Optional.ofNullable(entry));
@@ -201,7 +217,7 @@ final class DatasetsViewModel {
     try {
       datasets = DatasetFiles.of(files).stream().map(withOptions).toList();
     } catch (TrainyardException e) {
-      showFailed(String.valueOf(files.get(0).getFileName()), e, null);
+      select(listFailed(String.valueOf(files.get(0).getFileName()), e, null));
       return;
     }
     datasets.forEach(this::startUpload);
@@ -209,20 +225,34 @@ final class DatasetsViewModel {
 
   private void startUpload(NewDataset dataset) {
     String what = texts.get("datasets.upload", dataset.name());
+    // The outcome takes the place of the upload, but not of an entry that was selected meanwhile.
+    AtomicBoolean watched = new AtomicBoolean();
+    Consumer<DatasetEntry> follow =
+        outcome -> {
+          if (watched.get()) {
+            show(outcome);
+          }
+        };
     RunningTask task =
         tasks.start(
             BackgroundTask.of(
                     what,
                     progress ->
                         api.stage(dataset, (done, of) -> reportProgress(progress, done, of)))
-                .onSuccess((StagedUpload staged) -> uploadChanged(staged, dataset.options()))
-                .onFailure(failure -> showFailed(dataset.name(), failure, dataset)));
+                .onSuccess(
+                    (StagedUpload staged) ->
+                        follow.accept(uploadChanged(staged, dataset.options())))
+                .onFailure(failure -> follow.accept(listFailed(dataset.name(), failure, dataset))));
     DatasetEntry.Uploading entry = new DatasetEntry.Uploading(dataset.name(), task);
     failed.removeIf(old -> old.name().equals(dataset.name()));
     uploading.add(0, entry);
     updateEntries();
     select(entry);
-    task.onEnd(() -> uploadEnded(entry));
+    task.onEnd(
+        () -> {
+          watched.set(isSelected(entry));
+          uploadEnded(entry);
+        });
   }
 
   private void reportProgress(TaskProgressReporter progress, long done, long total) {
@@ -234,12 +264,12 @@ final class DatasetsViewModel {
     }
   }
 
-  private void showFailed(String name, Exception failure, @Nullable NewDataset dataset) {
+  private DatasetEntry listFailed(String name, Exception failure, @Nullable NewDataset dataset) {
     DatasetEntry.Failed entry = new DatasetEntry.Failed(name, failure, dataset);
     dismiss(entry);
     failed.add(0, entry);
     updateEntries();
-    select(entry);
+    return entry;
   }
 
   /** Uploads a table again whose class column was not clear. */
@@ -267,15 +297,15 @@ final class DatasetsViewModel {
     return Optional.ofNullable(options.get(uploadId));
   }
 
-  /** Shows a new or changed upload. */
-  void uploadChanged(StagedUpload staged, UploadOptions readWith) {
+  /** Lists a new or changed upload. */
+  DatasetEntry uploadChanged(StagedUpload staged, UploadOptions readWith) {
     options.put(staged.id(), readWith);
     listingQuery.invalidate();
     List<StagedUpload> all = new ArrayList<>(List.of(staged));
     stagedUploads.uploads().stream().filter(u -> !u.id().equals(staged.id())).forEach(all::add);
     stagedUploads = new UploadList(all);
     updateEntries();
-    select(new DatasetEntry.Staged(staged));
+    return new DatasetEntry.Staged(staged);
   }
 
   private void uploadEnded(DatasetEntry.Uploading entry) {
@@ -290,11 +320,16 @@ final class DatasetsViewModel {
 
   /** Shows the dataset that an upload has become. */
   void uploadSaved(String uploadId, String datasetId) {
+    savedId = datasetId;
+    selected.set(Optional.empty());
+    uploadGone(uploadId);
+  }
+
+  /** Lists the dataset that an upload has become, and keeps the selection. */
+  void uploadGone(String uploadId) {
     stagedUploads =
         new UploadList(
             stagedUploads.uploads().stream().filter(one -> !one.id().equals(uploadId)).toList());
-    savedId = datasetId;
-    selected.set(Optional.empty());
     reload();
   }
 

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.desktop.control.ChoiceNames;
+import io.trainyard.desktop.control.FieldCommit;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
@@ -55,7 +56,7 @@ final class LabelChoice {
     node = LabelFactory.line(8, column, kind, stepsLine);
     node.managedProperty().bind(node.visibleProperty());
     // A refused choice gives way to what the preview has.
-    viewModel.busy().addListener((o, before, now) -> show());
+    viewModel.busy().addListener((o, before, now) -> showUnlessBusy());
     viewModel.upload().addListener((o, before, now) -> show());
     show();
   }
@@ -66,8 +67,7 @@ final class LabelChoice {
     steps.setId("horizon");
     steps.setAccessibleText(name.getText());
     steps.setPrefColumnCount(STEPS_DIGITS);
-    steps.setOnAction(event -> stepsTyped());
-    steps.focusedProperty().addListener((o, before, now) -> stepsTyped());
+    FieldCommit.install(steps, this::stepsTyped);
     HBox line = LabelFactory.line(8, name, steps);
     line.managedProperty().bind(line.visibleProperty());
     return line;
@@ -81,9 +81,15 @@ final class LabelChoice {
     return viewModel.upload().get().map(StagedUpload::preview).orElse(null);
   }
 
+  private void showUnlessBusy() {
+    if (!viewModel.busy().get()) {
+      show();
+    }
+  }
+
   private void show() {
     UploadPreview preview = preview();
-    if (preview == null || viewModel.busy().get()) {
+    if (preview == null) {
       return;
     }
     showing = true;
@@ -145,8 +151,8 @@ final class LabelChoice {
     Horizon horizon = preview == null ? null : preview.horizon();
     String typed = steps.getText().strip();
     int wanted = typed.matches("[0-9]{1,9}") ? Integer.parseInt(typed) : 0;
-    if (horizon == null || wanted == 0 || wanted == horizon.steps()) {
-      show();
+    if (horizon == null || wanted == 0) {
+      showUnlessBusy();
     } else {
       viewModel.forecast(Math.min(wanted, ForecastPreparation.MAX_HORIZON));
     }

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -16,6 +17,7 @@ public final class RunItemsView extends ScrollPane {
   private final PageContext context;
   private final Translations texts;
   private final ItemsCards items;
+  private final Selection selection = new Selection();
   private String asked = "";
 
   private record Loaded(DatasetView dataset, SampleList list) {}
@@ -36,22 +38,16 @@ public final class RunItemsView extends ScrollPane {
     if (asked.equals(run.runId())) {
       return;
     }
+    selection.changed();
     asked = run.runId();
     items.clear();
     items.setNote("");
     context.start(
-        BackgroundTask.unlisted(run.runId(), progress -> load(run))
-            .onSuccess((Loaded loaded) -> ifShown(run, () -> fill(loaded)))
-            .onFailure(
-                failure ->
-                    ifShown(
-                        run, () -> items.setNote(FailureMessage.of(texts, failure).happened()))));
-  }
-
-  private void ifShown(RunView run, Runnable action) {
-    if (asked.equals(run.runId())) {
-      action.run();
-    }
+        selection.guard(
+            BackgroundTask.unlisted(run.runId(), progress -> load(run))
+                .onSuccess(this::fill)
+                .onFailure(
+                    failure -> items.setNote(FailureMessage.of(texts, failure).happened()))));
   }
 
   private Loaded load(RunView run) {

@@ -13,6 +13,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ExpectedTimeTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
@@ -44,6 +45,7 @@ final class TrainBar extends VBox {
   private final Label reason = LabelFactory.wrapped("", "caption");
   private final Label error = LabelFactory.wrapped("", "danger-text");
   private final BooleanProperty submitting = new SimpleBooleanProperty();
+  private final Selection selection = new Selection();
   private @Nullable DatasetEntry entry;
   private @Nullable Object askedFor;
   private @Nullable Answer answer;
@@ -62,7 +64,7 @@ final class TrainBar extends VBox {
             texts.get("datasets.otherModel"), () -> whenSaved(context.navigation()::trainOn));
     other.setId("other-model");
     Stream.of(train, other)
-        .forEach(one -> one.disableProperty().bind(preview.busy().or(submitting)));
+        .forEach(one -> one.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
     model.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(model, Priority.ALWAYS);
@@ -119,13 +121,15 @@ final class TrainBar extends VBox {
     if (content.equals(askedFor)) {
       return;
     }
+    selection.changed();
     askedFor = content;
     showUnknown("datasets.choosing");
     context.start(
-        BackgroundTask.unlisted(id, progress -> fetch(id))
-            .onSuccess(found -> ifAsked(content, () -> showAnswer(found)))
-            // Training needs no recommendation, and reports what is wrong.
-            .onFailure(failure -> ifAsked(content, this::failed)));
+        selection.guard(
+            BackgroundTask.unlisted(id, progress -> fetch(id))
+                .onSuccess(this::showAnswer)
+                // Training needs no recommendation, and reports what is wrong.
+                .onFailure(failure -> failed())));
   }
 
   /** Empty from a master that recommends nothing. */
@@ -150,12 +154,6 @@ final class TrainBar extends VBox {
   private void failed() {
     askedFor = null;
     showUnknown("datasets.chosenLater");
-  }
-
-  private void ifAsked(Object content, Runnable show) {
-    if (content.equals(askedFor)) {
-      show.run();
-    }
   }
 
   private void showUnknown(String key) {

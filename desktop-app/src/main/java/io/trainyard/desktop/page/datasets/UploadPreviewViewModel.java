@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
@@ -18,6 +19,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UploadPreviewViewModel {
   private final DatasetApi api;
-  private final TaskRunner tasks;
+  private final UploadRequests requests;
   private final Translations texts;
   private final DatasetsViewModel datasets;
   private final ReadOnlyObjectWrapper<Optional<StagedUpload>> upload =
@@ -43,7 +46,7 @@ final class UploadPreviewViewModel {
   private final StringProperty name = new SimpleStringProperty("");
   private final ReadOnlyObjectWrapper<Optional<ControlError>> error =
       new ReadOnlyObjectWrapper<>(Optional.empty());
-  private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper(false);
+  private final ReadOnlyBooleanWrapper saving = new ReadOnlyBooleanWrapper(false);
   private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper(false);
   private final Deque<UploadOptions> earlier = new ArrayDeque<>();
   private UploadOptions options = UploadOptions.NONE;
@@ -52,7 +55,7 @@ final class UploadPreviewViewModel {
   UploadPreviewViewModel(
       DatasetApi api, TaskRunner tasks, Translations texts, DatasetsViewModel datasets) {
     this.api = api;
-    this.tasks = tasks;
+    this.requests = new UploadRequests(tasks);
     this.texts = texts;
     this.datasets = datasets;
     name.addListener((o, before, now) -> nameTyped = true);
@@ -89,9 +92,13 @@ final class UploadPreviewViewModel {
     return error.getReadOnlyProperty();
   }
 
-  /** Whether a request is running. Changes are ignored meanwhile. */
+  /** Whether a request is running. Changes and saving wait for it. */
   ReadOnlyBooleanProperty busy() {
-    return busy.getReadOnlyProperty();
+    return requests.busy();
+  }
+
+  ReadOnlyBooleanProperty saving() {
+    return saving.getReadOnlyProperty();
   }
 
   ReadOnlyBooleanProperty undoable() {
@@ -131,7 +138,14 @@ final class UploadPreviewViewModel {
 
   /** Predicts the next values of the label. */
   void forecast(int steps) {
-    change("", preview -> ForecastChoice.with(options, preview, steps));
+    whileShown(
+        now -> {
+          Horizon horizon = now.preview().horizon();
+          // Enter and leaving the field both ask for the steps.
+          if (horizon == null || horizon.steps() != steps) {
+            change(now, "", ForecastChoice.with(options, now.preview(), steps));
+          }
+        });
   }
 
   void apply(WarningRemedy remedy) {
@@ -140,24 +154,45 @@ final class UploadPreviewViewModel {
 
   /** An error stands at the column, or below the name if the column is empty. */
   private void change(String column, Function<UploadPreview, UploadOptions> next) {
-    StagedUpload now = upload.get().orElse(null);
-    if (now != null && !busy.get()) {
-      UploadOptions before = options;
-      readAgain(now, next.apply(now.preview()), column, () -> earlier.push(before));
-    }
+    whileShown(now -> change(now, column, next.apply(now.preview())));
+  }
+
+  private void change(StagedUpload now, String column, UploadOptions next) {
+    UploadOptions before = options;
+    readAgain(now, next, column, () -> earlier.push(before));
   }
 
   /** Takes back the last change. */
   void undo() {
-    StagedUpload now = upload.get().orElse(null);
-    if (now != null && !busy.get() && !earlier.isEmpty()) {
-      readAgain(now, earlier.element(), "", earlier::pop);
-    }
+    whileShown(
+        now -> {
+          if (!earlier.isEmpty()) {
+            readAgain(now, earlier.element(), "", earlier::poll);
+          }
+        });
+  }
+
+  /** A change starts from the options, which are those of the shown upload. */
+  private void whileShown(Consumer<StagedUpload> action) {
+    upload
+        .get()
+        .ifPresent(
+            asked ->
+                requests.inTurn(
+                    asked,
+                    now -> {
+                      if (isShown(now)) {
+                        action.accept(now);
+                      } else {
+                        requests.giveUp(now);
+                      }
+                    }));
   }
 
   private void readAgain(StagedUpload now, UploadOptions next, String column, Runnable onSuccess) {
     error.set(Optional.empty());
-    start(
+    requests.start(
+        now,
         BackgroundTask.of(
                 texts.get("datasets.readAgain", now.name()),
                 progress -> api.change(now.id(), new UploadChange(null, next.fields())))
@@ -167,7 +202,9 @@ final class UploadPreviewViewModel {
                     options = next;
                     onSuccess.run();
                     undoable.set(!earlier.isEmpty());
+                    upload.set(Optional.of(changed));
                   }
+                  requests.changed(changed);
                   datasets.uploadChanged(changed, next);
                 })
             .onFailure(
@@ -182,23 +219,35 @@ final class UploadPreviewViewModel {
 
   /** The same; afterwards passes on the name of the dataset. */
   void save(Consumer<String> next) {
-    StagedUpload now = upload.get().orElse(null);
-    if (now == null || busy.get()) {
-      return;
-    }
-    error.set(Optional.empty());
     String wanted = name.get().strip();
     boolean typed = nameTyped;
-    start(
-        BackgroundTask.of(
-                texts.get("datasets.publish", wanted),
-                progress -> typed ? saveAs(now, wanted) : saveUnderFreeName(now, wanted))
-            .onSuccess(
-                (StoreAnswer saved) -> {
-                  next.accept(Objects.requireNonNullElse(saved.otherName(), saved.name()));
-                  datasets.uploadSaved(now.id(), saved.id());
-                })
-            .onFailure(failure -> fail(now, controlOf(failure), "", failure)));
+    BooleanSupplier selected = datasets.selection().unchanged();
+    BiConsumer<StagedUpload, StoreAnswer> saved =
+        (now, answer) -> {
+          requests.giveUp(now);
+          next.accept(Objects.requireNonNullElse(answer.otherName(), answer.name()));
+          if (selected.getAsBoolean()) {
+            datasets.uploadSaved(now.id(), answer.id());
+          } else {
+            datasets.uploadGone(now.id());
+          }
+        };
+    upload.get().ifPresent(asked -> requests.inTurn(asked, now -> save(now, wanted, typed, saved)));
+  }
+
+  private void save(
+      StagedUpload now, String wanted, boolean typed, BiConsumer<StagedUpload, StoreAnswer> saved) {
+    error.set(Optional.empty());
+    saving.set(true);
+    requests
+        .start(
+            now,
+            BackgroundTask.of(
+                    texts.get("datasets.publish", wanted),
+                    progress -> typed ? saveAs(now, wanted) : saveUnderFreeName(now, wanted))
+                .onSuccess((StoreAnswer answer) -> saved.accept(now, answer))
+                .onFailure(failure -> fail(now, controlOf(failure), "", failure)))
+        .onEnd(() -> saving.set(false));
   }
 
   /**
@@ -239,10 +288,5 @@ final class UploadPreviewViewModel {
   private boolean isShown(StagedUpload now) {
     @Nullable StagedUpload shown = upload.get().orElse(null);
     return shown != null && shown.id().equals(now.id());
-  }
-
-  private void start(BackgroundTask<?> task) {
-    busy.set(true);
-    tasks.start(task).onEnd(() -> busy.set(false));
   }
 }

@@ -35,7 +35,7 @@ final class UploadSaveCard {
     Translations texts = datasetTexts.texts();
     Button save = Buttons.of(texts.get("datasets.saveOnly"), viewModel::save);
     save.setId("save-dataset");
-    save.disableProperty().bind(viewModel.busy());
+    save.disableProperty().bind(viewModel.saving());
     name.setId("upload-name");
     name.setAccessibleText(texts.get("datasets.reading.name"));
     name.textProperty().bindBidirectional(viewModel.name());

@@ -104,13 +104,13 @@ final class UploadWarnings extends VBox {
     if (!remedy.mends()) {
       button.getStyleClass().add("quiet");
     }
-    button.disableProperty().bind(viewModel.busy());
+    button.disableProperty().bind(viewModel.saving());
     return button;
   }
 
   private void apply(WarningRemedy remedy, UploadPreview preview) {
     usedBefore = columns(preview, false);
-    // The focus would go from the disabled button to the name, and scroll the result out of sight.
+    // The focus would go from the removed button to the name, and scroll the result out of sight.
     Optional.ofNullable(getParent()).ifPresent(Node::requestFocus);
     viewModel.apply(remedy);
   }

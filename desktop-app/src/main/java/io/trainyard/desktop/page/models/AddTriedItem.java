@@ -1,12 +1,17 @@
 package io.trainyard.desktop.page.models;
 
 import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.page.change.DatasetChanges;
 import io.trainyard.desktop.page.change.Decision;
+import io.trainyard.desktop.page.change.Draft;
 import io.trainyard.desktop.page.change.LabelMenu;
 import io.trainyard.desktop.page.change.TriedItemFiles;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;
@@ -17,6 +22,7 @@ final class AddTriedItem extends HBox {
   private final DatasetChanges changes;
   private final PredictionViewModel model;
   private final InvalidationListener listener = any -> show();
+  private final DisabledReason offer;
   private Optional<String> given = Optional.empty();
 
   AddTriedItem(DatasetChanges changes, PredictionViewModel model) {
@@ -25,9 +31,10 @@ final class AddTriedItem extends HBox {
     String title = changes.context().texts().get("change.addTried");
     LabelMenu menu = new LabelMenu(changes, title, this::tags, this::add);
     menu.setId("add-tried");
-    getChildren().add(menu);
+    offer = new DisabledReason(menu);
+    getChildren().add(offer);
     managedProperty().bind(visibleProperty());
-    Stream.of(model.state(), changes.versions())
+    Stream.of(model.state(), changes.versions(), changes.limit())
         .forEach(value -> value.addListener(new WeakInvalidationListener(listener)));
     disableProperty().bind(model.pending());
     show();
@@ -37,6 +44,7 @@ final class AddTriedItem extends HBox {
     given = Optional.empty();
     boolean answered = model.state().get() instanceof PredictionState.Predicted;
     setVisible(changes.versions().get().isPresent() && answered);
+    offer.show(changes.limit().get().orElse(""));
   }
 
   /** The label that a picked tag changes: the one given before, or else the answer. */
@@ -54,7 +62,7 @@ final class AddTriedItem extends HBox {
     given = Optional.of(label);
     PageContext context = changes.context();
     TriedItemFiles files = new TriedItemFiles(context.preferences());
-    Optional<DatasetChanges.Versions> target = changes.versions().get();
+    Consumer<UnaryOperator<Draft>> change = changes.changeLater();
     model
         .question()
         .ifPresent(
@@ -62,10 +70,7 @@ final class AddTriedItem extends HBox {
                 context.run(
                     context.texts().get("change.newItems"),
                     progress -> question.asNewItem(files),
-                    item -> {
-                      if (target.equals(changes.versions().get())) {
-                        changes.decide(Decision.label(item, label));
-                      }
-                    }));
+                    item ->
+                        change.accept(draft -> draft.with(List.of(Decision.label(item, label))))));
   }
 }

@@ -16,6 +16,7 @@ import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -56,6 +57,7 @@ final class PredictTokensView extends VBox {
   private final Button create;
   private final Label problem = LabelFactory.wrapped("", "field-hint");
   private final NewTokenBox secret;
+  private final Selection listing = new Selection();
   private final VBox list = new VBox();
 
   /**
@@ -199,7 +201,8 @@ final class PredictTokensView extends VBox {
   }
 
   private void reload() {
-    call(progress -> api.list(), this::showTokens);
+    listing.changed();
+    call(progress -> api.list(), listing.<List<TokenView>>guardAnswer(this::showTokens));
   }
 
   private void showTokens(List<TokenView> tokens) {

@@ -25,6 +25,15 @@ final class RunConfirmations {
     this.viewModel = viewModel;
     this.texts = texts;
     this.bar = bar;
+    // The answer to a question about one run must not reach the next.
+    viewModel
+        .run()
+        .addListener(
+            (o, before, now) -> {
+              if (now == null) {
+                bar.close();
+              }
+            });
   }
 
   void cancel() {

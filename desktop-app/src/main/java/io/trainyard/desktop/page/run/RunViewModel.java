@@ -11,6 +11,7 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class RunViewModel implements AutoCloseable {
   private final Map<Long, Instant> checkpoints = new TreeMap<>();
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged(now);
+  private final Selection selection = new Selection();
   private @Nullable String runId;
   private @Nullable RunView summary;
   private @Nullable Feed feed;
@@ -83,6 +85,7 @@ public final class RunViewModel implements AutoCloseable {
     if (id.equals(runId)) {
       return;
     }
+    selection.changed();
     closeFeed();
     runId = id;
     summary = null;
@@ -135,22 +138,19 @@ public final class RunViewModel implements AutoCloseable {
     loading = true;
     RunView from = summary;
     context.start(
-        BackgroundTask.unlisted(id, progress -> runs().find(id))
-            .onSuccess(
-                loaded -> {
-                  if (id.equals(runId)) {
-                    loading = false;
-                    showRun(loaded);
-                    reloadIfChanged(from);
-                  }
-                })
-            .onFailure(
-                failure -> {
-                  if (id.equals(runId)) {
-                    loading = false;
-                    loadFailed(from, failure);
-                  }
-                }));
+        selection.guard(
+            BackgroundTask.unlisted(id, progress -> runs().find(id))
+                .onSuccess(
+                    loaded -> {
+                      loading = false;
+                      showRun(loaded);
+                      reloadIfChanged(from);
+                    })
+                .onFailure(
+                    failure -> {
+                      loading = false;
+                      loadFailed(from, failure);
+                    })));
   }
 
   /** Reports only the first failure; the next update of the run list retries. */

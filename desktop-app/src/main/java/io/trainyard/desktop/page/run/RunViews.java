@@ -14,6 +14,7 @@ import io.trainyard.desktop.page.models.TryPane;
 import io.trainyard.desktop.page.result.ResultView;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
+import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -103,7 +104,11 @@ final class RunViews extends VBox implements AutoCloseable {
 
   private void takeNewItems() {
     CardTabs.offer(addTab, false);
-    changes.versions().addListener((o, before, now) -> CardTabs.offer(addTab, now.isPresent()));
+    // For a dataset that takes no items, the tab says why.
+    InvalidationListener offer =
+        any -> CardTabs.offer(addTab, changes.versions().get().isPresent() || changes.refusesAll());
+    changes.versions().addListener(offer);
+    changes.limit().addListener(offer);
     addTab.selectedProperty().addListener((o, before, now) -> newItems.setActive(now));
     // The pane Try it takes its own drops.
     newItems.takeDropsOn(result, this::openNewItems);
@@ -111,7 +116,7 @@ final class RunViews extends VBox implements AutoCloseable {
   }
 
   private void openNewItems() {
-    if (addTab.isVisible()) {
+    if (changes.takesItems()) {
       addTab.setSelected(true);
       addTab.requestFocus();
     } else {

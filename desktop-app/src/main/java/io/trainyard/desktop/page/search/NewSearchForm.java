@@ -17,6 +17,7 @@ import io.trainyard.desktop.control.SettingCheck.Fault;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -62,6 +63,7 @@ final class NewSearchForm {
   private final Label forecast = LabelFactory.wrapped("", "muted");
   private final ScrollPane node;
   private final NewestDataset newest = new NewestDataset();
+  private final Selection selection = new Selection();
   private boolean sending;
 
   /**
@@ -207,25 +209,24 @@ final class NewSearchForm {
   /** Asks which model types can learn the chosen dataset. */
   private void loadSuitableModels() {
     String chosen = form.dataset().get();
+    selection.changed();
     context.start(
-        BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))
-            .onSuccess((ModelOptions known) -> use(chosen, known))
-            // The dataset may not be stored yet, and the cluster checks the search again.
-            .onFailure(failure -> use(chosen, ModelOptions.UNKNOWN)));
+        selection.guard(
+            BackgroundTask.unlisted(chosen, progress -> api.modelOptions(chosen))
+                .onSuccess(this::use)
+                // The dataset may not be stored yet, and the cluster checks the search again.
+                .onFailure(failure -> use(ModelOptions.UNKNOWN))));
   }
 
-  /** Ignores the answer for a dataset that is no longer chosen. */
-  private void use(String asked, ModelOptions known) {
-    if (asked.equals(form.dataset().get())) {
-      // Replacing all items would clear the choice for a moment.
-      if (known.offers(ModelOption.PRETRAINED)
-          && !model.getItems().contains(ModelOption.PRETRAINED)) {
-        model.getItems().add(ModelOption.PRETRAINED);
-      }
-      form.use(known);
-      model.getItems().retainAll(form.offered());
-      refresh();
+  private void use(ModelOptions known) {
+    // Replacing all items would clear the choice for a moment.
+    if (known.offers(ModelOption.PRETRAINED)
+        && !model.getItems().contains(ModelOption.PRETRAINED)) {
+      model.getItems().add(ModelOption.PRETRAINED);
     }
+    form.use(known);
+    model.getItems().retainAll(form.offered());
+    refresh();
   }
 
   /** A model type, grey with the reason if it cannot learn the dataset. */

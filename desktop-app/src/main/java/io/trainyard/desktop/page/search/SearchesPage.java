@@ -181,10 +181,11 @@ public final class SearchesPage extends TitledPage {
         ConfirmationDialogs.question(
             texts, texts.get(key + ".title", title().getValue()), texts.get(key + ".text"), action);
     question.initOwner(node.getScene().getWindow());
+    Consumer<String> confirmed = viewModel.selection().guardAnswer(command);
     question
         .showAndWait()
         .filter(ConfirmationDialogs::isYes)
-        .ifPresent(yes -> command.accept(action));
+        .ifPresent(yes -> confirmed.accept(action));
   }
 
   /** Called about once a second. */

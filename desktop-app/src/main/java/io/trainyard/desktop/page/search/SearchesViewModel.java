@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.search;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.CoalescingRequest;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,6 +26,7 @@ final class SearchesViewModel {
   private final ReadOnlyBooleanWrapper loaded = new ReadOnlyBooleanWrapper();
   private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
   private final CoalescingRequest<List<SearchView>> listRequest;
+  private final Selection selection = new Selection();
   private @Nullable CoalescingRequest<SearchView> openedRequest;
 
   /**
@@ -43,6 +45,11 @@ final class SearchesViewModel {
             BackgroundTask.unlisted("", progress -> api.list())
                 .onSuccess(this::listLoaded)
                 .onFailure(this::refreshFailed));
+  }
+
+  /** Changes with the opened search. */
+  Selection selection() {
+    return selection;
   }
 
   LiveRows<SearchView> rows() {
@@ -92,13 +99,15 @@ final class SearchesViewModel {
   /** Opens a search and loads its trials. */
   void open(SearchView search) {
     String id = search.searchId();
+    selection.changed();
     opened.set(search);
     openedRequest =
         new CoalescingRequest<>(
             tasks,
-            BackgroundTask.unlisted("", progress -> api.find(id))
-                .onSuccess((SearchView newer) -> ifOpen(id, () -> openedLoaded(newer)))
-                .onFailure(failure -> ifOpen(id, () -> refreshFailed(failure))));
+            selection.guard(
+                BackgroundTask.unlisted("", progress -> api.find(id))
+                    .onSuccess(this::openedLoaded)
+                    .onFailure(this::refreshFailed)));
     refresh();
   }
 
@@ -107,16 +116,9 @@ final class SearchesViewModel {
     opened.set(newer);
   }
 
-  /** Ignores the answer for a search that is no longer open. */
-  private void ifOpen(String searchId, Runnable action) {
-    SearchView current = opened.get();
-    if (current != null && current.searchId().equals(searchId)) {
-      action.run();
-    }
-  }
-
   /** Returns to the list. */
   void closeSearch() {
+    selection.changed();
     opened.set(null);
     openedRequest = null;
     refresh();
@@ -136,7 +138,7 @@ final class SearchesViewModel {
 
   /** Deletes the opened search. */
   void remove(String title, Runnable then) {
-    command(title, api::remove, then);
+    command(title, api::remove, selection.guardAction(then));
   }
 
   private void command(String title, Consumer<String> call) {

@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
@@ -40,6 +41,7 @@ final class DatasetChoice {
   private final Label choice = LabelFactory.wrapped("", "muted");
   private final HBox node;
   private final NewestDataset newest = new NewestDataset();
+  private final Selection selection = new Selection();
   private List<DatasetView> stored = List.of();
   private boolean loaded;
 
@@ -148,6 +150,7 @@ final class DatasetChoice {
   }
 
   private void loadDefaults() {
+    selection.changed();
     Optional<DatasetView> dataset = chosen();
     form.additional().setDataset(dataset.orElse(null));
     if (dataset.isEmpty()) {
@@ -158,10 +161,11 @@ final class DatasetChoice {
     onChange.run();
     String id = dataset.get().id();
     context.start(
-        BackgroundTask.unlisted(id, progress -> client().defaults(id))
-            .onSuccess((DatasetDefaultsView defaults) -> useDefaults(defaults))
-            // The master checks the settings again, so the usual ones are good enough.
-            .onFailure(failure -> useUsualDefaults()));
+        selection.guard(
+            BackgroundTask.unlisted(id, progress -> client().defaults(id))
+                .onSuccess((DatasetDefaultsView defaults) -> useDefaults(dataset.get(), defaults))
+                // The master checks the settings again, so the usual ones are good enough.
+                .onFailure(failure -> useUsualDefaults())));
   }
 
   /** Whether the form may still have the model and the defaults of another dataset. */
@@ -175,16 +179,10 @@ final class DatasetChoice {
     onChange.run();
   }
 
-  /** Ignores the answer for a dataset that is no longer chosen. */
-  private void useDefaults(DatasetDefaultsView defaults) {
-    chosen()
-        .filter(dataset -> dataset.id().equals(defaults.dataset()))
-        .ifPresent(
-            dataset -> {
-              awaitsDefaults = false;
-              form.useDefaults(ModelOptions.of(dataset, defaults), dataset.trainingItems());
-              onChange.run();
-            });
+  private void useDefaults(DatasetView dataset, DatasetDefaultsView defaults) {
+    awaitsDefaults = false;
+    form.useDefaults(ModelOptions.of(dataset, defaults), dataset.trainingItems());
+    onChange.run();
   }
 
   /** Whether it is MNIST, the only dataset whose figures the model types know. */

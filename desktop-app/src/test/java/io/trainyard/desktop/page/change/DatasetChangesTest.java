@@ -2,9 +2,12 @@ package io.trainyard.desktop.page.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.VersionAnswer;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -14,7 +17,9 @@ import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -153,5 +158,74 @@ class DatasetChangesTest {
         .contains("Not saved yet: 1 label corrected")
         .anyMatch(text -> text.startsWith("Not saved; your") && text.endsWith("It has one class."));
     assertThat(own.window.opened()).isEmpty();
+  }
+
+  /** Opens the dataset anew, with the cards that offer changes. */
+  private void masterAllows(AllowedChanges allowed) throws Exception {
+    own.versions.set(0, own.versions.get(0).withAllowedChanges(allowed));
+    own.act(
+        () -> {
+          own.page
+              .getChildren()
+              .addAll(new VersionsCard(own.changes, () -> {}), new NewItemsCard(own.changes));
+          own.changes.open("id", Optional.of("b"));
+        });
+  }
+
+  @Test
+  void aMasterThatDoesNotSayWhatMayChangeIsOfferedEverything() {
+    assertThat(own.versions.get(0).allowedChanges()).isNull();
+    assertThat(own.changes.takesItems()).isTrue();
+    assertThat(own.changes.limit().get()).isEmpty();
+  }
+
+  @Test
+  void aSplitByTimeTakesCorrectionsAndSaysWhyItTakesNoItems() throws Exception {
+    masterAllows(AllowedChanges.withoutAdditions(CodedReason.of(ReasonCode.ADD_TO_SPLIT_BY_TIME)));
+
+    own.act(() -> mistake(0).pressed(key(KeyCode.ENTER)));
+
+    assertThat(own.changes.takesItems()).isFalse();
+    assertThat(own.texts())
+        .contains("Not saved yet: 1 label corrected", "Save only", "Rename or merge:")
+        .doesNotContain("Add items", "Drop more items here")
+        .filteredOn(text -> text.startsWith("This dataset is tested on its latest items"))
+        .hasSize(2);
+  }
+
+  @Test
+  void changesThatCannotBeSavedAreNotOfferedAndEarlierOnesCanBeDiscarded() throws Exception {
+    own.act(() -> mistake(0).give("b"));
+    masterAllows(AllowedChanges.none(CodedReason.of(ReasonCode.CHANGE_ROUNDED_NUMBERS)));
+
+    own.act(() -> mistake(1).pressed(key(KeyCode.DELETE)));
+
+    assertThat(own.texts())
+        .contains("Not saved yet: 1 label corrected")
+        .doesNotContain("Add items", "Rename or merge:", "Save only", "Train again")
+        .anyMatch(text -> text.startsWith("An earlier release stored the numbers"));
+  }
+
+  @Test
+  void aReasonOfANewerMasterIsShownInItsWords() throws Exception {
+    masterAllows(
+        new AllowedChanges(false, false, "It is locked.", new CodedReason("NEW", List.of())));
+
+    assertThat(own.texts()).contains("It is locked.");
+  }
+
+  @Test
+  void aLateFailureOfTheDatasetBeforeDoesNotDecideAboutTheNext() throws Exception {
+    own.master.on("/api/v1/datasets/gone", Problem.of(ErrorCode.NOT_FOUND, "It is gone."));
+    List<Boolean> taken = new ArrayList<>();
+
+    own.act(
+        () -> {
+          own.changes.open("gone", Optional.empty());
+          own.changes.open("id", Optional.empty());
+          own.changes.whenLoaded(() -> taken.add(own.changes.takesItems()));
+        });
+
+    assertThat(taken).containsExactly(true);
   }
 }

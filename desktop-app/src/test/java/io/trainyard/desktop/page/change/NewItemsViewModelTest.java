@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +68,65 @@ class NewItemsViewModelTest {
       own.act(own.changes::undo);
       own.act(own.changes::undo);
       assertThat(items.items().get()).isEmpty();
+    }
+  }
+
+  @Test
+  void selectingAnotherDatasetWhileTheModelProposesLeavesEachItsOwnChanges() throws Exception {
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
+      Draft theirs = Draft.EMPTY.with(List.of(Decision.label(Subject.ofRow(Map.of()), "z")));
+      own.act(() -> own.changes.context().preferences().remember("draft other", theirs));
+
+      Draft mine = selectWhileProposing(own, "other");
+
+      assertThat(own.changes.draft().get()).isEqualTo(theirs);
+      assertThat(own.changes.stored("other")).isEqualTo(theirs);
+      assertThat(own.changes.stored("id")).isEqualTo(mine);
+    }
+  }
+
+  @Test
+  void selectingAnUploadWhileTheModelProposesStoresNothingForIt() throws Exception {
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
+      Draft mine = selectWhileProposing(own, "");
+
+      assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
+      assertThat(own.changes.context().preferences().get().views()).containsOnlyKeys("draft id");
+      assertThat(own.changes.stored("id")).isEqualTo(mine);
+    }
+  }
+
+  /** Returns the changes that the first dataset had. */
+  private Draft selectWhileProposing(ChangedDataset own, String other) throws Exception {
+    photos("more/b/0.png", "more/1.png");
+    NewItemsViewModel items = new NewItemsViewModel(own.changes);
+    own.act(() -> items.add(List.of(folder.resolve("more"))));
+    Draft mine = own.changes.draft().get();
+    own.act(
+        () -> {
+          items.setActive(true);
+          assertThat(items.proposals().proposing().get()).isPresent();
+          own.changes.open(other, Optional.empty());
+        });
+    return mine;
+  }
+
+  @Test
+  void filesThatAreListedAfterAnotherDatasetWasSelectedGoToTheFirst() throws Exception {
+    photos("more/b/0.png", "more/1.png");
+    try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
+      NewItemsViewModel items = new NewItemsViewModel(own.changes);
+
+      own.act(
+          () -> {
+            items.add(List.of(folder.resolve("more")));
+            own.changes.open("other", Optional.empty());
+          });
+
+      assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
+      assertThat(own.changes.stored("id").summary().added()).isEqualTo(1);
+      assertThat(own.changes.stored("id").unlabelled())
+          .containsExactly(folder.resolve("more/1.png").toString());
     }
   }
 

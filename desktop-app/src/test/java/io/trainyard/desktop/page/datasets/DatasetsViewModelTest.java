@@ -344,4 +344,21 @@ class DatasetsViewModelTest {
     assertThat(failures).containsExactly("Delete mnist: It is used by run-7.");
     assertThat(keys()).contains("Stored mnist");
   }
+
+  @Test
+  void anUploadThatEndsDoesNotTakeTheSelectionFromAnotherEntry() throws Exception {
+    Path table = Files.writeString(folder.resolve("iris.csv"), "1,a\n");
+    CountDownLatch held = new CountDownLatch(1);
+    calls.held = held;
+    inWindow(viewModel::refresh);
+    inWindow(() -> viewModel.upload(List.of(table), dataset -> dataset));
+    await().until(() -> keys().containsAll(List.of("Uploading iris", "Stored mnist")));
+    inWindow(() -> viewModel.select(viewModel.entries().get().get(keys().indexOf("Stored mnist"))));
+
+    held.countDown();
+
+    await().until(() -> keys().contains("Staged iris"));
+    assertThat(window.submit(() -> viewModel.selected().get().orElseThrow().name()).get())
+        .isEqualTo("mnist");
+  }
 }

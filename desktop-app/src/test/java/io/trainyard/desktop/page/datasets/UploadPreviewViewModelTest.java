@@ -18,6 +18,7 @@ import io.trainyard.desktop.page.datasets.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,5 +234,18 @@ class UploadPreviewViewModelTest {
     use("port", ColumnRole.LEFT_OUT);
     assertThat(sentOptions().textColumns()).isEmpty();
     assertThat(sentOptions().columnUses()).isEqualTo(Map.of("port", ColumnUse.LEFT_OUT));
+  }
+
+  @Test
+  void anEntryThatWasSelectedMeanwhileStaysSelectedAfterReadingAndSaving() {
+    List<String> saved = new ArrayList<>();
+    viewModel.predict("port");
+    viewModel.save(saved::add);
+    datasets.upload(List.of(Path.of("missing.csv")), dataset -> dataset);
+
+    tasks.doAll();
+
+    assertThat(saved).containsExactly("titanic");
+    assertThat(datasets.selected().get().map(DatasetEntry::key)).contains("failed missing.csv");
   }
 }

@@ -359,4 +359,29 @@ class RunPageTest {
       throw new AssertionError(what, failure);
     }
   }
+
+  @Test
+  void aQuestionAboutOneRunClosesWhenAnotherIsShown() throws Exception {
+    master.on("/api/v1/runs/other", ExampleRun.run(RunState.RUNNING));
+    RunViewModel viewModel = onWindow(() -> new RunViewModel(context));
+    ConfirmationBar bar = onWindow(() -> new ConfirmationBar(context.texts()));
+    onWindow(
+        () -> {
+          viewModel.show(ExampleRun.ID);
+          return bar;
+        });
+    await().atMost(LIMIT).until(() -> onWindow(() -> viewModel.run().get() != null));
+
+    List<Boolean> visible =
+        onWindow(
+            () -> {
+              new RunConfirmations(viewModel, context.texts(), bar).cancel();
+              boolean before = bar.isVisible();
+              viewModel.show("other");
+              viewModel.close();
+              return List.of(before, bar.isVisible());
+            });
+
+    assertThat(visible).containsExactly(true, false);
+  }
 }

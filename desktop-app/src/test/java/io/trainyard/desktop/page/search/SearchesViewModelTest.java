@@ -110,4 +110,18 @@ class SearchesViewModelTest {
   private static SearchView search(String name, SearchState state, int trials) {
     return ExampleSearches.search(name, state, 20, ExampleSearches.trials(trials));
   }
+
+  @Test
+  void aDeletedSearchDoesNotCloseTheOneThatWasOpenedMeanwhile() {
+    api.searches.add(search("a", SearchState.FINISHED, 3));
+    api.searches.add(search("b", SearchState.PAUSED, 0));
+    model.open(api.searches.get(0));
+    tasks.doAll();
+    model.remove("Delete", model::closeSearch);
+    model.open(api.searches.get(1));
+
+    tasks.doAll();
+
+    assertThat(opened().name()).isEqualTo("b");
+  }
 }

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -351,5 +352,33 @@ class NewTrainingPageTest {
         .get();
 
     assertThat(master.requests()).contains("POST /send_task/auto");
+  }
+
+  @Test
+  void aFailureAboutTheDatasetBeforeDoesNotEndTheWaitForTheDefaults() throws Exception {
+    master
+        .on(
+            "/api/v1/datasets",
+            Map.of(
+                "datasets",
+                List.of(SampleOptions.stored("first", 1), SampleOptions.stored("second", 2))))
+        .on("/api/v1/datasets/", Problem.of(ErrorCode.NOT_FOUND, "It is gone."));
+
+    boolean waits =
+        WaitForAsyncUtils.asyncFx(
+                () -> {
+                  NewTrainingPage page = page();
+                  page.trainOn("second");
+                  page.onShown();
+                  window.tasks().doAll();
+                  page.trainOn("first");
+                  int aboutFirst = window.tasks().waiting();
+                  page.trainOn("second");
+                  IntStream.range(0, aboutFirst).forEach(task -> window.tasks().doOne());
+                  return start(page).isDisabled();
+                })
+            .get();
+
+    assertThat(waits).isTrue();
   }
 }
