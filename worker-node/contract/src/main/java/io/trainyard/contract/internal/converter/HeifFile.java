@@ -3,9 +3,11 @@ package io.trainyard.contract.internal.converter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 
 /** A HEIC or AVIF file, and what its header says about its main picture. Immutable. */
 public final class HeifFile {
@@ -125,21 +127,30 @@ public final class HeifFile {
    */
   byte[] onlyMainPicture() {
     byte[] copy = file.clone();
-    for (Box list : meta(copy).children(Box.FLAGS)) {
+    List<Box> lists = meta(copy).children(Box.FLAGS);
+    Set<Long> toneMaps = new HashSet<>();
+    for (Box list : lists) {
       if (list.is("iinf") && list.content().hasRemaining()) {
-        list.children(Box.FLAGS + (list.version() == 0 ? 2 : 4)).forEach(this::hideUnlessMain);
+        list.children(Box.FLAGS + (list.version() == 0 ? 2 : 4))
+            .forEach(item -> hideUnlessMain(item, toneMaps));
       }
     }
+    lists.stream()
+        .filter(list -> list.is("iref"))
+        .flatMap(list -> ItemReferences.of(list, mainItem, toneMaps).stream())
+        .forEach(references -> references.hideRefused(transparent));
     return copy;
   }
 
-  private void hideUnlessMain(Box item) {
+  private void hideUnlessMain(Box item, Set<Long> toneMaps) {
     int idBytes = item.content().hasRemaining() && item.version() > 2 ? 4 : 2;
     int typeAt = Box.FLAGS + idBytes + 2;
     if (item.content().limit() >= typeAt + 4 && item.number(Box.FLAGS, idBytes) != mainItem) {
       item.content().put(3, (byte) 1);
       if (item.text(typeAt, 4).equals("Exif")) {
         item.content().put(typeAt, "skip".getBytes(StandardCharsets.US_ASCII));
+      } else if (item.text(typeAt, 4).equals("tmap")) {
+        toneMaps.add(item.number(Box.FLAGS, idBytes));
       }
     }
   }

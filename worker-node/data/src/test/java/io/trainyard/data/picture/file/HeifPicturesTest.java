@@ -55,6 +55,8 @@ class HeifPicturesTest {
     "orientation6, 27, 45, BRBB",
     "orientation7, 27, 45, BBBR",
     "alpha, 45, 27, RWWW",
+    "orientation6 with a tone map, 27, 45, BRBB",
+    "alpha with a tone map, 45, 27, RWWW",
     "secondOfTwo, 45, 27, RBBB",
     "tenBits, 45, 27, RBBB",
     "tiles, 360, 216, RBBB",
@@ -62,11 +64,12 @@ class HeifPicturesTest {
   })
   void eachInstalledProgramGivesTheUprightMainPicture(
       String name, int width, int height, String colours) throws Exception {
-    byte[] file = sample(name);
+    byte[] plain = sample(name.replace(" with a tone map", ""));
+    byte[] file = name.endsWith("tone map") ? ToneMappedHeif.of(plain) : plain;
     assertThat(PictureDecoder.readHeader(file)).isEqualTo(new Header(height, width));
     assumeConverter();
 
-    for (HeifConverter converter : installedOneByOne(name.equals("alpha"))) {
+    for (HeifConverter converter : installedOneByOne(name.startsWith("alpha"))) {
       DecodedPicture picture =
           PictureDecoder.decode(
               HeifPictures.convert(file, converter), PAD, HeaderCheck.NONE, whole -> whole);
