@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 from samples import two_kinds
 
-from trainyard import TrainyardError, edited
+from trainyard import TrainyardError, changes, edited
 
 pytestmark = pytest.mark.filterwarnings("ignore::trainyard.DataWarning")
 
@@ -69,3 +69,20 @@ def test_pictures_are_added_by_folders_and_by_proposals(cluster, tmp_path):
 
     newest = cluster.versions("greys").iloc[0]
     assert (newest["labels"], newest["class_items"]) == (["dark", "light", "middle"], [21, 21, 1])
+
+
+def box(name, content):
+    return struct.pack(">I4s", 8 + len(content), name) + content
+
+
+def movie(*kinds):
+    tracks = (box(b"trak", box(b"mdia", box(b"hdlr", bytes(8) + kind))) for kind in kinds)
+    return box(b"ftyp", b"isom") + box(b"mdat", bytes(99)) + box(b"moov", b"".join(tracks))
+
+
+def test_voice_memos_are_items_and_videos_are_not(tmp_path):
+    files = {"a.qta": b"", "b.MP4": movie(b"soun"), "c.mp4": movie(b"soun", b"vide"), "d.jpg": b""}
+    for name, content in (files | {"e.mp4": movie(b"soun")[:-3]}).items():
+        (tmp_path / name).write_bytes(content)
+
+    assert sorted(file.name for file in changes.items_in(tmp_path)) == ["a.qta", "b.MP4", "d.jpg"]

@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from . import edited, frames, uploads
+from . import edited, frames, mp4, uploads
 from .errors import DataWarning, TrainyardError
 from .predictions import PICTURES
 from .rest import Json, Rest, path
@@ -21,13 +21,17 @@ Added = uploads.Given | Sequence[str | os.PathLike[str]]
 
 _MAX_FILES = 1000
 _ACTIONS = {"": "label", "label": "label", "confirm": "confirm", "leaveout": "leaveOut"}
-_SOUND = re.compile(r"\.(wave?|flac|mp3|og[ga]|opus|m4a|aac|aif[fc]?|caf|amr|3gpp?|au|wma|web[am])")
+_SOUND = re.compile(
+    r"\.(wave?|flac|mp3|og[ga]|opus|m4a|qta|aac|aif[fc]?|caf|amr|3gpp?|au|wma|web[am])"
+)
 _TABLE = re.compile(r".*\.((csv|tsv|ts|tab|txt|data|arff|jsonl|ndjson)(\.gz)?|xlsx|ods|parquet)")
 _NOTE = re.compile(r"(readme|licen[cs]e)\.txt")
 _SPLIT = re.compile(r"(?i)train(ing)?|val(id(ation)?)?|test(ing)?")
 
 
 def is_medium(file: Path) -> bool:
+    if file.suffix.lower() == ".mp4":
+        return file.is_file() and mp4.is_only_sound(file)
     return file.suffix.lower() in PICTURES or bool(_SOUND.fullmatch(file.suffix.lower()))
 
 

@@ -59,7 +59,7 @@ public final class Additions {
 
   private static List<Path> itemsIn(Path folder) {
     List<Path> all = FileToClassify.filesIn(folder);
-    List<Path> media = all.stream().filter(file -> isMedium(name(file))).toList();
+    List<Path> media = all.stream().filter(Additions::isMedium).toList();
     List<Path> items =
         media.isEmpty()
             ? all.stream()
@@ -84,7 +84,7 @@ public final class Additions {
         Stream.concat(inner.stream(), Stream.of(own))
             .flatMap(folder -> classCalled(folder, classes))
             .findFirst();
-    if (known.isPresent() || !(isMedium(name) || FileTypeDetection.hasTextName(name))) {
+    if (known.isPresent() || !(isMedium(file) || FileTypeDetection.hasTextName(name))) {
       return known.orElse(null);
     }
     return inner.stream()
@@ -100,8 +100,8 @@ public final class Additions {
         : classes.stream().filter(folder::equalsIgnoreCase);
   }
 
-  private static boolean isMedium(String name) {
-    return FileTypeDetection.hasPictureName(name) || SoundNames.matches(name);
+  private static boolean isMedium(Path file) {
+    return FileTypeDetection.hasPictureName(name(file)) || SoundNames.isClip(file);
   }
 
   /** Composed, as the classes are: macOS stores an umlaut as two characters. */

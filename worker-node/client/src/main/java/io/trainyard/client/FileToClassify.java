@@ -89,7 +89,7 @@ public record FileToClassify(Path path, Kind kind) {
   }
 
   private static boolean isSound(Path file) {
-    return SoundNames.matches(file.toString());
+    return SoundNames.isClip(file);
   }
 
   private static boolean isZip(Path file) {

@@ -41,6 +41,26 @@ class AdditionsTest {
   }
 
   @Test
+  void voiceMemosAreItemsAndVideosAreNot() throws IOException {
+    write("new/cat/1.qta", "new/cat/2.jpg");
+    Files.writeString(folder.resolve("new/cat/3.mp4"), box("moov", track("soun")));
+    Files.writeString(folder.resolve("new/cat/4.mp4"), box("moov", track("soun") + track("vide")));
+
+    assertThat(found(List.of(), "new")).containsExactly("1.qta=cat", "2.jpg=cat", "3.mp4=cat");
+    assertThat(FileToClassify.mayHaveRecordings(List.of(folder.resolve("new/cat/3.mp4")))).isTrue();
+    assertThat(FileToClassify.mayHaveRecordings(List.of(folder.resolve("new/cat/4.mp4"))))
+        .isFalse();
+  }
+
+  private static String track(String kind) {
+    return box("trak", box("mdia", box("hdlr", "\0".repeat(8) + kind)));
+  }
+
+  private static String box(String type, String content) {
+    return "\0\0\0" + (char) (8 + content.length()) + type + content;
+  }
+
+  @Test
   void aPathWithoutItemsIsRefused() throws IOException {
     write("empty/notes.pdf");
 

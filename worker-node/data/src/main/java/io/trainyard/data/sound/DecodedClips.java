@@ -133,7 +133,7 @@ final class DecodedClips implements Closeable {
     List<String> known =
         all.stream().flatMap(clip -> clip.place.className().stream()).distinct().toList();
     try (LabelledArchive archive =
-        LabelledArchive.open(file, SoundArchiveReader.CLIPS, upload.folder(), known, label)) {
+        LabelledArchive.open(file, ClipFiles.kindIn(file), upload.folder(), known, label)) {
       int first = all.size();
       notes.addAll(
           archive.forEach(

@@ -1,18 +1,16 @@
 package io.trainyard.data.sound;
 
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.sound.SoundNames;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,18 +19,6 @@ import org.slf4j.LoggerFactory;
  * versions that knew no sounds did.
  */
 public final class SoundArchiveReader implements DataReader {
-  static final FileKind CLIPS =
-      new FileKind(
-          path -> SoundNames.matches(path.file()),
-          "clip",
-          "clips",
-          "WAV, MP3 or other",
-          "wav",
-          ImportNote.CLASSES_FROM_CLIP_NAMES,
-          ReasonCode.NO_CLIPS,
-          ReasonCode.CLIPS_WITHOUT_CLASSES,
-          true);
-
   private static final int TEXTS_PER_CLIP = 4;
   private static final Logger LOG = LoggerFactory.getLogger(SoundArchiveReader.class);
 
@@ -54,10 +40,17 @@ public final class SoundArchiveReader implements DataReader {
         || upload.options().series().horizon() != null) {
       return false;
     }
-    long[] surplus = {0};
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      zip.forEach((path, entry) -> surplus[0] += weight(path));
+      // The names come first, so that the videos among photos are seldom unpacked.
+      return prevail(zip, path -> SoundNames.matches(path.file()))
+          && prevail(zip, ClipFiles.in(zip));
     }
+  }
+
+  private static boolean prevail(UntrustedZipFile zip, Predicate<ArchivePath> clips)
+      throws IOException {
+    long[] surplus = {0};
+    zip.forEach((path, entry) -> surplus[0] += weight(path, clips));
     return surplus[0] > 0;
   }
 
@@ -65,8 +58,8 @@ public final class SoundArchiveReader implements DataReader {
    * How much a file speaks for sounds. A text counts little against them, because each clip may
    * have its transcript; but a folder of texts with a stray clip must get the messages about texts.
    */
-  private static int weight(ArchivePath path) {
-    if (CLIPS.isItem().test(path)) {
+  private static int weight(ArchivePath path, Predicate<ArchivePath> clips) {
+    if (clips.test(path)) {
       return TEXTS_PER_CLIP;
     } else if (path.ending().equals("txt")) {
       return -1;

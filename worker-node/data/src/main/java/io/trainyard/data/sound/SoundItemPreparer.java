@@ -40,6 +40,7 @@ import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -193,10 +194,11 @@ final class SoundItemPreparer implements ItemPreparer {
 
   private void readArchive(UntrustedZipFile zip, List<String> classes, ItemSink sink)
       throws IOException {
+    Predicate<ArchivePath> isClip = ClipFiles.in(zip);
     List<ArchivePath> clips = new ArrayList<>();
     zip.forEach(
         (path, entry) -> {
-          if (SoundNames.matches(path.file())) {
+          if (isClip.test(path)) {
             clips.add(path);
           }
         });
@@ -215,7 +217,7 @@ final class SoundItemPreparer implements ItemPreparer {
         labelled ? new ItemSink.LabelColumn(COLUMNS.get(LABEL), LABEL) : null);
     zip.forEach(
         (path, entry) -> {
-          if (SoundNames.matches(path.file())) {
+          if (isClip.test(path)) {
             String label = layout.find(path).className().orElse("");
             answer(
                 path.whole(), labelled ? List.of(label) : List.of(), () -> zip.open(entry), sink);

@@ -176,8 +176,7 @@ public final class SoundFile {
       copy(source, folder.resolve(name));
       Path out = folder.resolve("out.wav");
       for (ConverterProgram program : programs) {
-        if (program.run(arguments(program, name, format), folder, CONVERSION_TIME)
-            && Files.isRegularFile(out)) {
+        if (run(program, name, format, folder) && Files.isRegularFile(out)) {
           complete = true;
           try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(out))) {
             if (decode(SoundFormat.WAV, in) && samples > 0) {
@@ -206,13 +205,23 @@ public final class SoundFile {
     throw tooLong();
   }
 
+  /** FFmpeg may prefer the spatial track of a voice memo, which it cannot decode, to the first. */
+  private static boolean run(ConverterProgram program, String in, SoundFormat format, Path folder)
+      throws IOException {
+    return program.run(arguments(program, in, format, "-vn"), folder, CONVERSION_TIME)
+        || (format == SoundFormat.M4A
+            && !program.is("afconvert")
+            && program.run(arguments(program, in, format, "-map 0:a:0"), folder, CONVERSION_TIME));
+  }
+
   /** With the format stated, FFmpeg takes no file for a playlist that names other files. */
-  private static List<String> arguments(ConverterProgram program, String in, SoundFormat format) {
+  private static List<String> arguments(
+      ConverterProgram program, String in, SoundFormat format, String tracks) {
     String line =
         program.is("afconvert")
             ? "-f WAVE -d LEI16@" + RATE + " " + in + " out.wav"
-            : "-nostdin -y -protocol_whitelist file -f %s -i %s -vn -t %s -ac 1 -ar %s -c:a pcm_s16le out.wav"
-                .formatted(format.ending(), in, MAX_MINUTES * 60 + 1, RATE);
+            : "-nostdin -y -protocol_whitelist file -f %s -i %s %s -t %s -ac 1 -ar %s -c:a pcm_s16le out.wav"
+                .formatted(format.ending(), in, tracks, MAX_MINUTES * 60 + 1, RATE);
     return List.of(line.split(" "));
   }
 }

@@ -2,9 +2,9 @@ package io.trainyard.data.sound.file;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -22,19 +22,20 @@ final class WavFrames implements Frames {
   private static final int EXTENSIBLE = 0xFFFE;
   private static final int FORMAT_BYTES = 26;
   private static final int BLOCK_BYTES = 1 << 15;
+  private static final int EXAMINED_BYTES = 4 << 20;
 
   /** Programs that write to a pipe state a size from here on. */
   private static final long STREAMED = 0x7FFF_0000L;
 
-  private final InputStream in;
+  private final BufferedInputStream in;
   private final ByteBuffer format;
   private final int coding;
   private final int channels;
-  private final int width;
+  private final PcmLayout layout;
   private final boolean sized;
   private long left;
 
-  WavFrames(InputStream in) throws IOException {
+  WavFrames(BufferedInputStream in) throws IOException {
     this.in = in;
     in.skipNBytes(12);
     ByteBuffer found = read(0);
@@ -48,7 +49,7 @@ final class WavFrames implements Frames {
     format = found;
     coding = format.getChar(format.getChar(0) == EXTENSIBLE ? 24 : 0);
     channels = format.getChar(2);
-    width = (format.getChar(14) + 7) / Byte.SIZE;
+    int width = (format.getChar(14) + 7) / Byte.SIZE;
     boolean known =
         switch (coding) {
           case PCM -> width >= 1 && width <= Integer.BYTES;
@@ -64,6 +65,29 @@ final class WavFrames implements Frames {
     long size = Integer.toUnsignedLong(chunk.getInt(4));
     sized = size > 0 && size < STREAMED;
     left = sized ? size : Long.MAX_VALUE;
+    layout = coding == PCM ? layout(stated(width)) : new PcmLayout(width, 0);
+  }
+
+  private PcmLayout.Stated stated(int width) {
+    int bits = format.getChar(14);
+    int valid = format.getChar(0) == EXTENSIBLE ? format.getChar(18) : 0;
+    int padded = width;
+    for (int frame : new int[] {format.getChar(12), format.getInt(8) / Math.max(1, rate())}) {
+      if (frame % channels == 0 && frame / channels <= Integer.BYTES) {
+        padded = Math.max(padded, frame / channels);
+      }
+    }
+    return new PcmLayout.Stated(valid > 0 && valid < bits ? valid : bits, width, padded, channels);
+  }
+
+  private PcmLayout layout(PcmLayout.Stated stated) throws IOException {
+    if (stated.isClear()) {
+      return new PcmLayout(stated.width(), 0);
+    }
+    in.mark(EXAMINED_BYTES);
+    ByteBuffer start = read((int) Math.min(left, EXAMINED_BYTES));
+    in.reset();
+    return PcmLayout.detect(stated, start, start.limit() < EXAMINED_BYTES);
   }
 
   private static boolean is(ByteBuffer chunk, String name) {
@@ -81,7 +105,7 @@ final class WavFrames implements Frames {
 
   @Override
   public float @Nullable [] next() throws IOException {
-    int frame = channels * width;
+    int frame = channels * layout.width();
     ByteBuffer block = read((int) Math.min(left / frame, 1 + BLOCK_BYTES / frame) * frame);
     float[] mono = new float[block.remaining() / frame];
     if (mono.length == 0 && sized && left >= frame) {
@@ -99,16 +123,11 @@ final class WavFrames implements Frames {
 
   private float sample(ByteBuffer block) {
     if (coding == FLOAT) {
-      return width == Float.BYTES ? block.getFloat() : (float) block.getDouble();
+      return layout.width() == Float.BYTES ? block.getFloat() : (float) block.getDouble();
     } else if (coding != PCM) {
       return expanded(block.get()) * 0x1p-15f;
     }
-    int value = 0;
-    for (int i = 0; i < width; i++) {
-      value = (value >>> 8) | (block.get() << 24);
-    }
-    // Only 8 bits have no sign.
-    return (width == 1 ? value ^ Integer.MIN_VALUE : value) * 0x1p-31f;
+    return layout.read(block) * 0x1p-31f;
   }
 
   /** The 16 bits of a byte of G.711. */
