@@ -67,7 +67,7 @@ final class LabelTable implements ClassSource {
       throws IOException {
     LabelColumns columns;
     try {
-      columns = columns(table, folder, files, kind);
+      columns = columns(table, folder, files, kind, choice);
     } catch (TrainyardException e) {
       return Optional.empty(); // It is no table, but for example a licence.
     }
@@ -75,7 +75,7 @@ final class LabelTable implements ClassSource {
     if (label.isEmpty()) {
       return Optional.empty();
     }
-    try (TableRows rows = TableRows.open(table, folder)) {
+    try (TableRows rows = TableRows.openWith(table, folder, choice.column())) {
       LabelTable read = new LabelTable(kind, choice, columns.survey(label.get()), rows);
       read.addAll(rows, columns.file().orElseThrow());
       // A named column may have few enough classes among the files that are really there.
@@ -90,8 +90,9 @@ final class LabelTable implements ClassSource {
   }
 
   private static LabelColumns columns(
-      DatasetFile table, Path folder, Set<String> files, FileKind kind) throws IOException {
-    try (TableRows rows = TableRows.open(table, folder)) {
+      DatasetFile table, Path folder, Set<String> files, FileKind kind, LabelChoice choice)
+      throws IOException {
+    try (TableRows rows = TableRows.openWith(table, folder, choice.column())) {
       LabelColumns columns = new LabelColumns(rows.columns(), rows.numberColumns(), files, kind);
       for (var row = rows.next(); row.isPresent(); row = rows.next()) {
         columns.add(row.get());

@@ -92,8 +92,7 @@ final class SensorReader implements SensorArchive.Visitor {
         unused(sensor.file());
         return;
       }
-      ProfiledTable table =
-          ProfiledTable.of(text, reading.options().delimiter(), reading.options().header());
+      ProfiledTable table = ProfiledTable.of(text, reading.options());
       Reading inner = reading(place, table.layout().names());
       Reading timed = inner.forSensor(table.layout().names(), recording.clock());
       TableHead head = TableHead.of(table, timed.options());

@@ -58,7 +58,7 @@ public final class TableOrSeriesReader implements DataReader {
         refuseHorizon(options);
         return SeriesDatasetReader.read(upload);
       }
-      return read(upload, ProfiledTable.of(text, options.delimiter(), options.header()));
+      return read(upload, ProfiledTable.of(text, options));
     }
   }
 

@@ -54,10 +54,11 @@ sealed interface TrackFile extends Closeable
       }
       String delimiter = reading.options().delimiter();
       Boolean header = reading.options().header();
+      List<String> names = ProfiledTable.namesIn(reading.options());
       if (header == null) {
-        header = LayoutDetection.detect(text, delimiter, TrackFile::isHeader).header();
+        header = LayoutDetection.detect(text, delimiter, TrackFile::isHeader, names).header();
       }
-      return new TableTracks(ProfiledTable.of(text, delimiter, header), reading);
+      return new TableTracks(ProfiledTable.of(text, delimiter, header, names), reading);
     } catch (IOException | RuntimeException e) {
       text.close();
       throw e;

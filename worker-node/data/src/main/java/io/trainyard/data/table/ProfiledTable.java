@@ -1,5 +1,7 @@
 package io.trainyard.data.table;
 
+import io.trainyard.contract.dataset.SeriesOptions;
+import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -16,8 +18,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +44,18 @@ public record ProfiledTable(
    * @param folder for the text of compressed files and spreadsheets
    * @param delimiter the character between the cells; null to detect it
    * @param header whether the first row has the names of the columns; null to detect it
+   * @param names of columns that the table is expected to have, which help to find the delimiter
    */
   public static ProfiledTable open(
-      DatasetFile file, Path folder, @Nullable String delimiter, @Nullable Boolean header)
+      DatasetFile file,
+      Path folder,
+      @Nullable String delimiter,
+      @Nullable Boolean header,
+      List<String> names)
       throws IOException {
     TableText text = TableText.open(file, folder);
     try {
-      return of(text, delimiter, header);
+      return of(text, delimiter, header, names);
     } catch (IOException | RuntimeException e) {
       text.close();
       throw e;
@@ -55,8 +64,9 @@ public record ProfiledTable(
 
   /** The same for a text that is open. */
   public static ProfiledTable of(
-      TableText text, @Nullable String delimiter, @Nullable Boolean header) throws IOException {
-    TableLayout layout = LayoutDetection.detect(text, delimiter, header);
+      TableText text, @Nullable String delimiter, @Nullable Boolean header, List<String> names)
+      throws IOException {
+    TableLayout layout = LayoutDetection.detect(text, delimiter, header, names);
     LongAdder ragged = new LongAdder();
     ProfiledTable table =
         profile(
@@ -66,6 +76,23 @@ public record ProfiledTable(
             SkippedRows.TOTALS_AND_SINGLE_VALUES);
     table.refuseLetter(ragged.sum());
     return table;
+  }
+
+  /** The same with the options of an upload. */
+  public static ProfiledTable of(TableText text, UploadOptions options) throws IOException {
+    return of(text, options.delimiter(), options.header(), namesIn(options));
+  }
+
+  /** The columns that options name. */
+  public static List<String> namesIn(UploadOptions options) {
+    SeriesOptions series = options.series();
+    String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();
+    return Stream.of(
+            Stream.of(options.label(), group, series.idColumn(), series.timeColumn()),
+            options.textColumns().stream(),
+            options.columnUses().keySet().stream())
+        .<String>flatMap(names -> names.filter(Objects::nonNull))
+        .toList();
   }
 
   /** For tags: beside an empty cell, a text at the end of the file is a row and no footnote. */

@@ -134,7 +134,8 @@ public final class TableDatasetReader {
               test.get().withLabelLists(TagSurvey.possibleColumns(options)),
               folder,
               null,
-              options.header())) {
+              options.header(),
+              table.layout().names())) {
         List<TableColumn> needed = new ArrayList<>(inputs);
         needed.addAll(textColumns);
         needed.add(classes);

@@ -49,10 +49,17 @@ public final class TableRows implements Closeable {
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file is no table
    */
   public static TableRows open(DatasetFile file, Path folder) throws IOException {
+    return openWith(file, folder, null);
+  }
+
+  /** The same for a table that is expected to have this column, if one is given. */
+  public static TableRows openWith(DatasetFile file, Path folder, @Nullable String column)
+      throws IOException {
+    List<String> names = column == null ? List.of() : List.of(column);
     return open(
         file,
         folder,
-        text -> LayoutDetection.detect(text, null, (first, detected) -> detected),
+        text -> LayoutDetection.detect(text, null, (first, detected) -> detected, names),
         SkippedRows.TOTALS);
   }
 

@@ -63,7 +63,7 @@ final class TrainedColumnMatcher {
   TableLayout detect(TableText text) throws IOException {
     TableLayout cells = detectCells(text);
     return preparation.hasOnlyOneText() && !isTable(text, cells)
-        ? LayoutDetection.detect(text, NO_DELIMITER, this::isHeader)
+        ? LayoutDetection.detect(text, NO_DELIMITER, this::isHeader, preparation.columns())
         : cells;
   }
 
@@ -88,13 +88,17 @@ final class TrainedColumnMatcher {
   }
 
   private TableLayout detectCells(TableText text) throws IOException {
-    TableLayout detected = LayoutDetection.detect(text, null, this::isHeader);
+    TableLayout detected =
+        LayoutDetection.detect(text, null, this::isHeader, preparation.columns());
     String delimiter = preparation.delimiter();
     if (delimiter == null || text.delimiter() != null || delimiter.equals(detected.delimiter())) {
       return detected;
     }
-    TableLayout trained = LayoutDetection.detect(text, delimiter, this::isHeader);
-    return countKnown(text, trained) >= countKnown(text, detected) ? trained : detected;
+    TableLayout trained =
+        LayoutDetection.detect(text, delimiter, this::isHeader, preparation.columns());
+    // Unsplit lines always pass for the input of a model of texts.
+    boolean named = trained.width() == 1 && detected.header() && countNames(detected.names()) > 1;
+    return !named && countKnown(text, trained) >= countKnown(text, detected) ? trained : detected;
   }
 
   /** Rows with totals are skipped unless the model knows such a word as a value. */

@@ -24,7 +24,8 @@ public final class TableFiles {
       HoldOut holdOut)
       throws IOException {
     try (ProfiledTable profiled =
-        ProfiledTable.open(table, folder, options.delimiter(), options.header())) {
+        ProfiledTable.open(
+            table, folder, options.delimiter(), options.header(), ProfiledTable.namesIn(options))) {
       return TableDatasetReader.read(profiled, test, options, folder, limits, holdOut);
     }
   }

@@ -23,8 +23,8 @@ final class UploadDigest {
   // The number is the version of the reader. Increase it if the reader prepares the same files in
   // another way than before: they are then read again, and become another dataset.
   private static final String IDX = "upload/1/";
-  private static final String TABLE = "csv/7/";
-  private static final String PICTURES = "pictures/4/";
+  private static final String TABLE = "csv/8/";
+  private static final String PICTURES = "pictures/5/";
 
   private UploadDigest() {}
 

@@ -4,8 +4,10 @@ import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.CellText;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the delimiter of a table: the one that gives most rows the same number of cells, and
- * cells that look like values.
+ * cells that look like values, unless {@link DelimiterEvidence} is for another.
  */
 final class DialectDetection {
   private static final char[] CANDIDATES = {',', ';', '\t', '|'};
@@ -31,23 +33,27 @@ final class DialectDetection {
    *
    * @param delimiter the delimiter, if it is known
    */
-  static Dialect detect(TableText text, @Nullable Character delimiter) throws IOException {
-    Dialect dialect = detectInHead(text, delimiter);
+  static Dialect detect(TableText text, @Nullable Character delimiter, DelimiterEvidence evidence)
+      throws IOException {
+    Dialect dialect = detectInHead(text, delimiter, evidence);
     return dialect.delimiter() == '\t' && dialect.quotes() && StrayQuotes.areIn(text)
         ? new Dialect('\t', false)
         : dialect;
   }
 
-  private static Dialect detectInHead(TableText text, @Nullable Character delimiter)
+  private static Dialect detectInHead(
+      TableText text, @Nullable Character delimiter, DelimiterEvidence evidence)
       throws IOException {
     Character known = delimiter == null ? findSeparatorLine(text.head()) : delimiter;
     if (known != null) {
       return withQuotes(text, known);
     }
     Dialect best = new Dialect(',', true);
+    List<Dialect> candidates = new ArrayList<>();
     double highest = 0;
     for (char candidate : CANDIDATES) {
       Dialect dialect = withQuotes(text, candidate);
+      candidates.add(dialect);
       double score = score(text, dialect);
       if (score > highest) {
         highest = score;
@@ -55,10 +61,11 @@ final class DialectDetection {
       }
     }
     Dialect blanks = withQuotes(text, ' ');
+    candidates.add(blanks);
     // Some programs write two tabs where a column is narrow.
     boolean onlyTabs = best.delimiter() == '\t' && text.head().indexOf(' ') < 0;
     double needed = (onlyTabs ? 1 : MUCH_BETTER) * highest;
-    return score(text, blanks) > needed ? blanks : best;
+    return evidence.choose(text, score(text, blanks) > needed ? blanks : best, candidates);
   }
 
   private static @Nullable Character findSeparatorLine(String head) {

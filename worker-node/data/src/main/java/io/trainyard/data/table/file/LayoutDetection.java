@@ -43,19 +43,22 @@ public final class LayoutDetection {
    *
    * @param delimiter the character between the cells; null to detect it
    * @param header whether the first row has the names of the columns; null to detect it
+   * @param names of columns that the table is expected to have, which help to find the delimiter
    */
   public static TableLayout detect(
-      TableText text, @Nullable String delimiter, @Nullable Boolean header) throws IOException {
-    return detect(text, delimiter, (first, detected) -> header == null ? detected : header);
+      TableText text, @Nullable String delimiter, @Nullable Boolean header, List<String> names)
+      throws IOException {
+    return detect(text, delimiter, (first, detected) -> header == null ? detected : header, names);
   }
 
   /** Detects the layout with a rule for the header. */
-  public static TableLayout detect(TableText text, @Nullable String delimiter, HeaderRule header)
+  public static TableLayout detect(
+      TableText text, @Nullable String delimiter, HeaderRule header, List<String> names)
       throws IOException {
     Character own = text.delimiter();
     Character known =
         own != null || delimiter == null ? own : Character.valueOf(delimiter.charAt(0));
-    Dialect dialect = DialectDetection.detect(text, known);
+    Dialect dialect = DialectDetection.detect(text, known, new DelimiterEvidence(names, header));
     LayoutDetection detection = new LayoutDetection(firstRows(text, dialect));
     return text.declaresColumns() ? detection.declared(dialect) : detection.layout(dialect, header);
   }

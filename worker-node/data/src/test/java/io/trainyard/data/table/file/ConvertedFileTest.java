@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.zip.ZipEntry;
@@ -194,7 +195,7 @@ class ConvertedFileTest {
     DatasetFile file = file("a.jsonl", "{\"10\":1,\"50\":2}\n".repeat(3));
 
     try (TableText text = TableText.open(file, folder)) {
-      assertThat(LayoutDetection.detect(text, null, (Boolean) null).names())
+      assertThat(LayoutDetection.detect(text, null, (Boolean) null, List.of()).names())
           .containsExactly("10", "50");
     }
   }

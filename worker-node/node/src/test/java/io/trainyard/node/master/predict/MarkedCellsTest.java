@@ -83,7 +83,7 @@ class MarkedCellsTest {
   void aNewModelFileHasNoItemAndIsDownloadedAsItIs() throws IOException {
     Path file = Files.writeString(folder.resolve("t.csv"), table());
     try (ProfiledTable opened =
-            ProfiledTable.open(new DatasetFile(file, "t.csv"), folder, null, null);
+            ProfiledTable.open(new DatasetFile(file, "t.csv"), folder, null, null, List.of());
         ParsedDataset read =
             TableDatasetReader.read(
                 opened,
