@@ -175,7 +175,7 @@ def _report(rest: Rest, route: str, preview: Json, leave_out_faults: bool) -> No
 
 def _publish(rest: Rest, route: str) -> str:
     stored = rest.send("POST", f"{route}/publish", json={"leaveOutFaults": True}).json()
-    return str(stored.get("otherName") or stored["name"])
+    return str(stored.get("earlierVersion") or stored.get("otherName") or stored["name"])
 
 
 def _versions(rest: Rest, stem: str) -> tuple[str, str]:

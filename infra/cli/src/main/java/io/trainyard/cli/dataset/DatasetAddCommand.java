@@ -6,7 +6,6 @@ import io.trainyard.cli.TerminalOutput;
 import io.trainyard.client.NewDataset;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
-import java.util.Objects;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -53,8 +52,8 @@ public final class DatasetAddCommand extends ClusterCommand {
   }
 
   private static String nextTraining(StoreAnswer stored) {
-    String requested = Objects.requireNonNullElse(stored.otherName(), stored.name());
-    String name = requested.matches("[\\w.-]+") ? requested : stored.id();
+    String requested = stored.reference();
+    String name = requested.matches("[\\w.@-]+") ? requested : stored.id();
     return "Train on it with `trainyard train --dataset " + name + "`.";
   }
 }

@@ -4,12 +4,12 @@ import io.trainyard.cli.CommandContext;
 import io.trainyard.cli.dataset.DataFile;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -68,6 +68,14 @@ public final class TrainCommand implements Callable<Integer> {
     }
     StoreAnswer stored = file.add(context, how.json());
     view.stored(stored);
-    return Objects.requireNonNullElse(stored.otherName(), stored.name());
+    if (stored.earlierVersion() != null) {
+      context
+          .terminal()
+          .notice(
+              Words.safe(
+                  "This data is %s, without the later changes. To train on those, use `trainyard train --dataset %s`."
+                      .formatted(stored.reference(), stored.name())));
+    }
+    return stored.reference();
   }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class TrainFileTest {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final AtomicInteger takenNames = new AtomicInteger();
   private String table = "";
+  private @Nullable String earlierVersion;
 
   @BeforeEach
   void answer() throws IOException {
@@ -64,7 +66,19 @@ class TrainFileTest {
           exchange,
           200,
           new StoreAnswer(
-              "present", "d1", "flowers", "upload", false, 149, 3, 1, 1, 1, 0.3, "iris"));
+              "present",
+              "d1",
+              "flowers",
+              "upload",
+              false,
+              149,
+              3,
+              1,
+              1,
+              1,
+              0.3,
+              "iris",
+              earlierVersion));
     }
   }
 
@@ -97,6 +111,16 @@ class TrainFileTest {
             "name=\"header\"\r\n\r\nfalse")
         .doesNotContain("seed");
     assertThat(requests).last().isEqualTo("/send_task/auto {\"dataset\":\"iris\",\"seed\":7}");
+  }
+
+  @Test
+  void trainsOnTheFileAlsoIfItsNameMeansALaterVersion() {
+    earlierVersion = "iris@1";
+
+    assertThat(cluster.run("train", table, "--yes", "--detach")).isZero();
+
+    assertThat(requests).last().isEqualTo("/send_task/auto {\"dataset\":\"iris@1\"}");
+    assertThat(cluster.err()).contains("This data is iris@1");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.run.RunFieldLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -321,6 +322,11 @@ public record DatasetView(
   /** The name that means this version also when there are later ones, such as {@code trash@2}. */
   public String versionName() {
     return name + "@" + versionNumber();
+  }
+
+  /** The version's name, or its id if a long name has no room for the number. */
+  public String pinnedName() {
+    return versionName().length() > RunFieldLimits.MAX_NAME_LENGTH ? id : versionName();
   }
 
   /** All names of the dataset, the first one first. */

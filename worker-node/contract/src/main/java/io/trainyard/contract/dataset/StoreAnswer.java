@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param seconds duration of the request
  * @param otherName the requested name, if the data was already stored with the name {@code name};
  *     it is a further name of the dataset now
+ * @param earlierVersion what to call the data, such as {@code trash@1}, if the requested name means
+ *     a later version of it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StoreAnswer(
@@ -25,7 +28,38 @@ public record StoreAnswer(
     long storedBytes,
     int copies,
     double seconds,
-    @Nullable String otherName) {
+    @Nullable String otherName,
+    @Nullable String earlierVersion) {
+
+  /** Creates the answer for data that has no later version. */
+  public StoreAnswer(
+      String status,
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      long items,
+      int chunks,
+      long rawBytes,
+      long storedBytes,
+      int copies,
+      double seconds,
+      @Nullable String otherName) {
+    this(
+        status,
+        id,
+        name,
+        source,
+        synthetic,
+        items,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        seconds,
+        otherName,
+        null);
+  }
 
   /** Creates the answer for a dataset that has the requested name. */
   public StoreAnswer(
@@ -53,5 +87,10 @@ public record StoreAnswer(
         copies,
         seconds,
         null);
+  }
+
+  /** The name by which a run gets exactly this data. */
+  public String reference() {
+    return earlierVersion != null ? earlierVersion : Objects.requireNonNullElse(otherName, name);
   }
 }

@@ -8,7 +8,6 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.ItemShape;
@@ -87,12 +86,8 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));
     LabelKind other = view.tagLabel() == null ? null : LabelKind.TAGS;
-    // The name alone will mean a later version, and a long one has no room for a number.
-    String pinned =
-        view.versionName().length() > RunFieldLimits.MAX_NAME_LENGTH
-            ? view.id()
-            : view.versionName();
-    return spec.withDataset(view.version() == null ? spec.dataset() : pinned)
+    // The name alone will mean a later version.
+    return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
         .withPredict(view.numberLabel() == null ? other : LabelKind.NUMBER)
         .withNewerDataset(derived ? true : null);
   }

@@ -206,8 +206,12 @@ public final class DatasetsService implements Datasets {
     };
   }
 
-  private static StoreAnswer answer(PublishedDataset published, String requested, long start) {
+  private StoreAnswer answer(PublishedDataset published, String requested, long start) {
     DatasetView view = published.view();
+    boolean superseded =
+        published.alreadyPresent()
+            && view.name().equals(requested)
+            && !catalog.versions(view).get(0).id().equals(view.id());
     return new StoreAnswer(
         published.alreadyPresent() ? "present" : "stored",
         view.id(),
@@ -220,7 +224,8 @@ public final class DatasetsService implements Datasets {
         view.storedBytes(),
         view.copies(),
         (System.nanoTime() - start) / 1e9,
-        view.name().equals(requested) ? null : requested);
+        view.name().equals(requested) ? null : requested,
+        superseded ? view.pinnedName() : null);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -135,13 +136,29 @@ final class DerivedRuns {
     String name = parent.spec().dataset();
     String id = parent.datasetId();
     if (id == null) {
-      return name;
+      return versionAtSubmission(parent);
     }
     try {
       return datasets.find(name).id().equals(id) ? name : id;
     } catch (TrainyardException e) {
       // The dataset was removed or the store is unavailable. The id is right in both cases.
       return id;
+    }
+  }
+
+  /** A parent that has not started has only a name, which may mean a later version by now. */
+  private String versionAtSubmission(Run parent) {
+    String name = parent.spec().dataset();
+    try {
+      DatasetView found = datasets.find(name);
+      if (found.version() == null || !found.name().equals(name)) {
+        return name;
+      }
+      return new DatasetReadiness.Answer.Ready(found.id(), datasets.versions(name))
+          .idAt(parent.submission().submittedAt());
+    } catch (TrainyardException e) {
+      // Such a run waits for its dataset, as its parent does.
+      return name;
     }
   }
 
