@@ -88,11 +88,15 @@ final class CompareTable extends GridPane {
           texts.get("compare.stopped"),
           comparison.outcomes().stream().map(outcome -> stop(outcome.stoppedAfter())).toList());
     }
+    // The test items are a part of those of an estimate, and would give the model a second score.
     for (ScoreMetric metric : metrics) {
       test(
           comparison,
           metric,
-          o -> o.scoreMetric() == metric ? of(o.testScore(), Score::value) : null);
+          o ->
+              o.scoreMetric() == metric && o.estimate() == null
+                  ? of(o.testScore(), Score::value)
+                  : null);
     }
     test(comparison, ScoreMetric.LOSS, Outcome::testLoss);
     for (ScoreMetric metric : metrics) {
@@ -188,7 +192,11 @@ final class CompareTable extends GridPane {
   private void validation(
       Comparison comparison, ScoreMetric metric, Function<Outcome, @Nullable Curve> curve) {
     ScoreTexts scores = new ScoreTexts(texts, metric);
-    curve(comparison, scores.get("validation"), curve, scores::value);
+    curve(
+        comparison,
+        texts.get("compare.inTraining", scores.get("validation")),
+        curve,
+        scores::value);
   }
 
   private void curve(

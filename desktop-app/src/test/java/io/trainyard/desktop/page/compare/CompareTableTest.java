@@ -78,7 +78,7 @@ class CompareTableTest {
 
     assertThat(texts.subList(2, 4))
         .containsExactly("Erwartet bei neuen Elementen", "90 % (85 bis 94)");
-    assertThat(texts).containsSubsequence("Seed", "Testgenauigkeit");
+    assertThat(texts).containsSubsequence("Seed", "Testverlust").doesNotContain("Testgenauigkeit");
     assertThat(texts).noneMatch(text -> text.startsWith("Validierungsverlust"));
   }
 

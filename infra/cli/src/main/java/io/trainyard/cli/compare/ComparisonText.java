@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a comparison as a table with a column for each run. */
@@ -82,10 +83,15 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
         "validation " + ScoreText.name(metric),
         o -> o.scoreMetric() == metric ? o.validationScores() : null,
         value -> ScoreText.value(metric.of(value)));
-    row(
-        table,
-        "test " + ScoreText.name(metric),
-        o -> o.scoreMetric() == metric ? ScoreText.value(o.testScore()) : NONE);
+    // The test items are a part of those of an estimate, and would give the model a second score.
+    Predicate<Outcome> onlyTested =
+        o -> o.scoreMetric() == metric && o.estimate() == null && o.testScore() != null;
+    if (comparison.outcomes().stream().anyMatch(onlyTested)) {
+      row(
+          table,
+          "test " + ScoreText.name(metric),
+          o -> onlyTested.test(o) ? ScoreText.value(o.testScore()) : NONE);
+    }
   }
 
   private void curve(

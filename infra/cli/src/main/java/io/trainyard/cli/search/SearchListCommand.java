@@ -37,7 +37,8 @@ public final class SearchListCommand extends ClusterCommand {
   private Table table(SearchList searches, DatasetNames datasets) {
     TimeFormat timeFormat = new TimeFormat(context.clock());
     Table table =
-        new Table("SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST", "AGE");
+        new Table(
+            "SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST VALIDATION", "AGE");
     for (SearchView search : searches.searches()) {
       String name = search.name();
       table.row(

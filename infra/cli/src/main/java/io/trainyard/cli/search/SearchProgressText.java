@@ -76,7 +76,7 @@ final class SearchProgressText implements SearchProgressView {
   }
 
   private static String describe(TrialView best) {
-    return "Trial %s is the best so far: %s after epoch %s, with %s"
+    return "Trial %s is the best so far: validation %s after epoch %s, with %s"
         .formatted(
             best.number(),
             ScoreText.value(best.validationScore()),
@@ -102,7 +102,7 @@ final class SearchProgressText implements SearchProgressView {
     List<String> details = new ArrayList<>();
     Score best = now.bestScore();
     if (best != null) {
-      details.add("best " + ScoreText.value(best));
+      details.add("best validation " + ScoreText.value(best));
     }
     long running = now.trials().stream().filter(trial -> trial.state() == RunState.RUNNING).count();
     details.add(running + " running");

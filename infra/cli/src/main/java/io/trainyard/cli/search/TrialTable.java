@@ -68,7 +68,7 @@ final class TrialTable {
   }
 
   private static Table table(ScoreMetric metric, Stream<String> lastTitles) {
-    String score = ">" + ScoreText.title(Stream.of(metric));
+    String score = ">VAL. " + ScoreText.title(Stream.of(metric));
     Stream<String> titles = Stream.of(">TRIAL", "RUN", "STATE", ">EPOCHS", score);
     return new Table(Stream.concat(titles, lastTitles).toArray(String[]::new));
   }

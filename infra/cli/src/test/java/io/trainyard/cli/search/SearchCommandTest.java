@@ -60,15 +60,15 @@ class SearchCommandTest {
             "Varies learning rate 0.0001..0.01; dropout 0,0.2,0.5",
             "PAUSED: is paused until somebody resumes it; to continue: `trainyard search resume"
                 + " 5d1c9a72e8f04b36`",
-            "Trial 1 is the best so far: 84.10 % after epoch 4, with learning rate 0.00318;"
+            "Trial 1 is the best so far: validation 84.10 % after epoch 4, with learning rate 0.00318;"
                 + " dropout 0.5",
             "FINISHED: all 3 trials have ended",
-            "Trial 2 is the best so far: 91.40 % after epoch 9, with learning rate 0.00142;"
+            "Trial 2 is the best so far: validation 91.40 % after epoch 9, with learning rate 0.00142;"
                 + " dropout 0.2",
-            "TRIAL  RUN         STATE      EPOCHS  ACCURACY  LEARNING RATE  DROPOUT",
-            "    2  b0f2a7c4d9  SUCCEEDED       9   91.40 %        0.00142      0.2",
-            "    1  91c7e05a3b  SUCCEEDED       9   88.70 %        0.00318      0.5",
-            "    3  e47d10b85f  CANCELLED       1   61.20 %         0.0086        0",
+            "TRIAL  RUN         STATE      EPOCHS  VAL. ACCURACY  LEARNING RATE  DROPOUT",
+            "    2  b0f2a7c4d9  SUCCEEDED       9        91.40 %        0.00142      0.2",
+            "    1  91c7e05a3b  SUCCEEDED       9        88.70 %        0.00318      0.5",
+            "    3  e47d10b85f  CANCELLED       1        61.20 %         0.0086        0",
             "The best model has the label best-flowers.",
             "To repeat trial 2, the best one:",
             "  " + ExampleSearches.finished().command());
@@ -172,11 +172,11 @@ class SearchCommandTest {
 
     assertThat(cluster.lines())
         .contains(
-            "SEARCH      NAME     MODEL  DATASET  STATE     TRIALS     BEST  AGE",
-            "5d1c9a72e8  flowers  CNN    flowers  FINISHED     3/3  91.40 %  44 min",
+            "SEARCH      NAME     MODEL  DATASET  STATE     TRIALS  BEST VALIDATION  AGE",
+            "5d1c9a72e8  flowers  CNN    flowers  FINISHED     3/3          91.40 %  44 min",
             "plan       asha, 3 trials of up to 9 epochs",
             "trials     3 of 3 have ended, 19 epochs in total",
-            "    2  b0f2a7c4d9  SUCCEEDED       9   91.40 %        0.00142      0.2",
+            "    2  b0f2a7c4d9  SUCCEEDED       9        91.40 %        0.00142      0.2",
             "Search 5d1c9a72e8f04b36 is PAUSED: is paused until somebody resumes it");
     assertThat(cluster.err()).isEqualTo("The search has ended.\n");
   }

@@ -34,7 +34,7 @@ class SearchProgressTextTest {
 
     assertThat(lastDrawn())
         .isEqualTo(
-            "2/8 trials [######...................]  25 %  best 91.40 %  0 running  ETA 3:00")
+            "2/8 trials [####..........]  25 %  best validation 91.40 %  0 running  ETA 3:00")
         .hasSizeLessThan(80);
     assertThat(out.toString()).contains("RUNNING: all 3 trials have ended\n");
   }
@@ -53,8 +53,8 @@ class SearchProgressTextTest {
 
     assertThat(lines)
         .containsExactly(
-            "TRIAL  RUN         STATE    EPOCHS  ACCURACY  HYPERPARAMETERS",
-            "    7  r-0d5e8b17  RUNNING       3   91.40 %  learning rate 0.00142; units 51...");
+            "TRIAL  RUN         STATE    EPOCHS  VAL. ACCURACY  HYPERPARAMETERS",
+            "    7  r-0d5e8b17  RUNNING       3        91.40 %  learning rate 0.00142; uni...");
   }
 
   @Test
@@ -62,7 +62,8 @@ class SearchProgressTextTest {
     TrialView trial = new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null);
 
     assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, terminal(80)))
-        .containsExactly("TRIAL  RUN  STATE   EPOCHS  LOSS", "    1  r-1  QUEUED       0     -");
+        .containsExactly(
+            "TRIAL  RUN  STATE   EPOCHS  VAL. LOSS", "    1  r-1  QUEUED       0          -");
   }
 
   private static SearchView running(int ended) {
