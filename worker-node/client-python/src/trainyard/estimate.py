@@ -15,6 +15,9 @@ class Estimate:
 
     For tags, `metric` is "f1": the micro F1, from 0 to 1. `recall` is the share of the true tags
     that are found, and `precision` the share of the given tags that are right.
+
+    `changed` has the `value`, `low` and `high` on a changed dataset, if they are better than can
+    be promised: changes that follow a model's answers flatter them.
     """
 
     metric: str
@@ -28,6 +31,7 @@ class Estimate:
     verdict: str | None = field(default=None, repr=False, compare=False)
     precision: float | None = field(default=None, repr=False)
     recall: float | None = field(default=None, repr=False)
+    changed: dict[str, float] | None = field(default=None, repr=False, compare=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
         printer.text(str(self))

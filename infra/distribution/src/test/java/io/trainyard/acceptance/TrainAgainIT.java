@@ -14,6 +14,7 @@ import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +79,7 @@ class TrainAgainIT {
     assertThat(found.sinceRunId()).isEqualTo(first.runId());
     assertThat(found.sharedItems()).isEqualTo(39);
     // An embedding of another item, or the old label, would be a mistake.
-    assertThat(found.sentence()).startsWith("No clear difference: 100 % right, before 100 %");
+    assertThat(found.sentence()).startsWith("No clear difference: 0 fixed and 0 newly wrong");
     assertThat(client.models().improvement(last.runId(), middle.runId()).sharedItems())
         .isEqualTo(39);
   }
@@ -120,6 +122,57 @@ class TrainAgainIT {
         .isCloseTo(
             Objects.requireNonNull(Objects.requireNonNull(second.result()).estimate()).value(),
             within(1e-6));
+  }
+
+  @Test
+  void acceptingTheModelsAnswersNeitherRaisesTheVerdictNorHelps() throws IOException {
+    Random random = new Random(3);
+    Stream<String> rows =
+        random
+            .doubles(400)
+            .mapToObj(
+                x ->
+                    x
+                        + ","
+                        + random.nextDouble()
+                        + ","
+                        + (random.nextDouble() < 0.2 + 0.6 * x ? "left" : "stayed"));
+    Path file =
+        Files.write(
+            folder.resolve("own-answers.csv"),
+            Stream.concat(Stream.of("x,y,status"), rows).toList());
+    RunView first = train(file);
+    List<Correction> accepted =
+        client.models().assessment(first.runId(), 50, 0).mistakes().items().stream()
+            .map(
+                one ->
+                    new Correction(
+                        one.place().split(),
+                        one.place().index(),
+                        null,
+                        null,
+                        Correction.LABEL,
+                        one.predicted()))
+            .toList();
+    VersionRequest request = new VersionRequest(accepted, null, null, null, null);
+    client.datasets().addVersion("own-answers", request, List.of(), TransferProgress.NONE);
+
+    RunView second = again(first, "own-answers");
+
+    assertThat(estimate(second).value()).isLessThanOrEqualTo(estimate(first).value());
+    assertThat(estimate(second).byNewestLabels().value()).isGreaterThan(estimate(first).high());
+    assertThat(client.models().improvement(second.runId(), null).outcome())
+        .isEqualTo(Improvement.WITHIN_NOISE);
+    assertThat(train(file).datasetId()).isEqualTo(first.datasetId());
+  }
+
+  private RunView train(Path file) throws IOException {
+    return awaitSuccess(
+        succeed("train", file.toString(), "--json").lastJson().required("runId").asText());
+  }
+
+  private static Estimate estimate(RunView run) {
+    return Objects.requireNonNull(Objects.requireNonNull(run.result()).estimate());
   }
 
   private static Correction firstItem(String action) {

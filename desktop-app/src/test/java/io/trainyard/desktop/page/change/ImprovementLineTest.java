@@ -53,7 +53,9 @@ class ImprovementLineTest {
                 new Improvement("better", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
         .contains("Es hat geholfen:")
         .anyMatch(
-            text -> text.startsWith("98,0 % richtig, vorher 86,5 %") && text.contains("schönt"));
+            text ->
+                text.startsWith("24 jetzt richtig und 1 jetzt falsch (+11,5 %)")
+                    && text.contains("schönt"));
   }
 
   @Test

@@ -124,7 +124,10 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   }
 
   private void details(Estimate estimate) {
-    String basis = "On " + QuantityFormat.count(estimate.items(), "held-out item");
+    String basis =
+        "On "
+            + QuantityFormat.count(estimate.items(), "held-out item")
+            + (estimate.changed() == null ? "" : " of the changed data");
     List<ClassFigures> classes = assessment.classes();
     if (estimate.span() != null) {
       sentence(VerdictSentences.PLAIN.measured(estimate));

@@ -41,7 +41,10 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
             run ->
                 ranking
                     .find(run.runId())
-                    .filter(place -> !place.estimate().equals(run.estimate()))
+                    .filter(
+                        place ->
+                            run.estimate() == null
+                                || !place.estimate().equals(run.estimate().byNewestLabels()))
                     .isPresent());
   }
 

@@ -46,7 +46,7 @@ public record Ranking(List<Place> places) {
   }
 
   private static Optional<Estimate> estimate(RunResult result) {
-    return Optional.ofNullable(result.withEstimate().estimate());
+    return Optional.ofNullable(result.withEstimate().estimate()).map(Estimate::byNewestLabels);
   }
 
   private static Optional<Estimate> ofTest(RunResult result, double designEffect) {

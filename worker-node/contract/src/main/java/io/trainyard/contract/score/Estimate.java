@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     repeats the last season
  * @param tags only for tags. All figures are then of the micro F1, although the metric is named
  *     {@code accuracy} for released clients; the baseline always gives the most frequent tags
+ * @param changed only if the model scores better on its changed dataset than can be promised. The
+ *     items, the RMSE and R² are those of this score
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -37,7 +39,8 @@ public record Estimate(
     @Nullable Double rmse,
     @Nullable Double r2,
     @Nullable ForecastSpan span,
-    @Nullable TagRates tags) {
+    @Nullable TagRates tags,
+    @Nullable ChangedScore changed) {
 
   public Estimate {
     if (metric == null
@@ -46,6 +49,21 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that no change of the data has flattered. */
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2,
+      @Nullable ForecastSpan span,
+      @Nullable TagRates tags) {
+    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, null);
   }
 
   /** An estimate that is not of tags. */
@@ -76,7 +94,43 @@ public record Estimate(
   }
 
   public Estimate withTags(@Nullable TagRates rates) {
-    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, rates);
+    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, span, rates, changed);
+  }
+
+  /** Promises only what the cautious estimate does, and keeps this score as the changed one. */
+  public Estimate limitedTo(Estimate cautious) {
+    boolean looksEqual = rounded().value().compareTo(cautious.rounded().value()) == 0;
+    return score().isBetterThan(cautious.score()) && !looksEqual
+        ? new Estimate(
+            metric,
+            cautious.value,
+            cautious.low,
+            cautious.high,
+            cautious.baseline,
+            items,
+            rmse,
+            r2,
+            span,
+            cautious.tags,
+            new ChangedScore(value, low, high, baseline))
+        : this;
+  }
+
+  /** The score by the newest labels, on which the runs of one version can be compared. */
+  public Estimate byNewestLabels() {
+    return changed == null
+        ? this
+        : new Estimate(
+            metric,
+            changed.value(),
+            changed.low(),
+            changed.high(),
+            changed.baseline(),
+            items,
+            rmse,
+            r2,
+            span,
+            tags);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param broken items that only the later model gets wrong, or that are farther off now
  * @param caveats for an unknown outcome exactly one of {@value #NO_EARLIER_MODEL}, {@value
  *     #OTHER_DATASET}, {@value #NO_ANSWERS} and {@value #FEW_SHARED_ITEMS}; else any of {@value
- *     #ONLY_MISTAKES}, {@value #CLASSES_MERGED}, {@value #CLASSES_ADDED}, {@value #OTHER_SETTINGS}
- *     and {@value #GROUPS_UNKNOWN}. Later versions may add codes
+ *     #ONLY_MISTAKES}, {@value #OWN_ANSWERS}, {@value #CLASSES_MERGED}, {@value #CLASSES_ADDED},
+ *     {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may add codes
  * @param sentence all this in English
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -59,6 +59,9 @@ public record Improvement(
    * flatters both scores.
    */
   public static final String ONLY_MISTAKES = "onlyMistakes";
+
+  /** The gain would be clear, but changes that followed a model's answers can explain it. */
+  public static final String OWN_ANSWERS = "ownAnswers";
 
   /** Classes were merged; they count as one for both models. */
   public static final String CLASSES_MERGED = "classesMerged";

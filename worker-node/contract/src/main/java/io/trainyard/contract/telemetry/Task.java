@@ -3,6 +3,7 @@ package io.trainyard.contract.telemetry;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Estimate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     it before it decides
  * @param failure why the run cannot be trained, which the master has found out. Only an owner can
  *     fail a run, so the worker claims the attempt and reports this. Null in all other tasks
+ * @param earlier the estimate of a model of an earlier version of the dataset, if there is one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Task(
@@ -20,7 +22,19 @@ public record Task(
     RunSpec spec,
     String datasetId,
     long openedAt,
-    @Nullable RunError failure) {
+    @Nullable RunError failure,
+    @Nullable Estimate earlier) {
+
+  public Task(
+      String runId,
+      int attempt,
+      RunSpec spec,
+      String datasetId,
+      long openedAt,
+      @Nullable RunError failure) {
+    this(runId, attempt, spec, datasetId, openedAt, failure, null);
+  }
+
   public Task(String runId, int attempt, RunSpec spec, String datasetId, long openedAt) {
     this(runId, attempt, spec, datasetId, openedAt, null);
   }

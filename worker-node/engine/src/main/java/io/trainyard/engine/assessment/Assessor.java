@@ -32,6 +32,12 @@ public final class Assessor {
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
   public static Optional<Result> assess(FinishedTraining training, ValidationCurve curve)
       throws IOException {
+    return assess(training, curve, DataChanges.NONE);
+  }
+
+  /** The same for a later version of a dataset. */
+  public static Optional<Result> assess(
+      FinishedTraining training, ValidationCurve curve, DataChanges changes) throws IOException {
     ItemAnswerer networks = new ItemAnswerer(training);
     Judge judge = training.judge();
     List<JudgedAnswer> heldOut =
@@ -47,7 +53,7 @@ public final class Assessor {
         ? Optional.empty()
         : Optional.of(
             new Result(
-                explain(training, networks, heldOut, evidence.get(), curve),
+                explain(training, networks, heldOut, evidence.get(), curve, changes),
                 ModelAnswers.of(training, evidence.get())));
   }
 
@@ -56,7 +62,8 @@ public final class Assessor {
       ItemAnswerer networks,
       List<JudgedAnswer> heldOut,
       Evidence evidence,
-      ValidationCurve curve)
+      ValidationCurve curve,
+      DataChanges changes)
       throws IOException {
     boolean trainingHeldOut =
         heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
@@ -76,7 +83,7 @@ public final class Assessor {
                 .toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
-        evidence.estimate(),
+        evidence.verdict(training, changes),
         new Findings(training, evidence, learned, curve).list(),
         judge.classFigures(evidence.answers()),
         judge.curve(evidence.answers()),

@@ -2,12 +2,25 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.HeldOutAnswer;
 import io.trainyard.engine.targets.JudgedAnswer;
+import io.trainyard.engine.targets.Position;
+import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The estimate of a model, with the answers on which it rests. */
-record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
+record Evidence(
+    Estimate estimate,
+    List<JudgedAnswer> answers,
+    Function<List<JudgedAnswer>, Estimate> estimator) {
+
+  private Evidence(Function<List<JudgedAnswer>, Estimate> estimator, List<JudgedAnswer> answers) {
+    this(estimator.apply(answers), answers, estimator);
+  }
 
   /**
    * Uses the answers of all folds, unless only the test items can tell: the validation items of one
@@ -17,16 +30,14 @@ record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
   static Optional<Evidence> of(FinishedTraining training, List<JudgedAnswer> all, double gain) {
     Estimator estimator = new Estimator(training::groupOf, training.judge());
     if (training.job().learnsTest()) {
-      return Optional.of(new Evidence(estimator.ofFolds(all, gain), all));
+      return Optional.of(new Evidence(some -> estimator.ofFolds(some, gain), all));
     }
     List<JudgedAnswer> test =
         all.stream().filter(answer -> answer.position().split() == Split.TEST).toList();
     List<JudgedAnswer> pooled =
         all.stream().filter(answer -> answer.position().split() != Split.TEST).toList();
     Optional<Evidence> ofTest =
-        test.isEmpty()
-            ? Optional.empty()
-            : Optional.of(new Evidence(estimator.ofTestItems(test), test));
+        test.isEmpty() ? Optional.empty() : Optional.of(new Evidence(estimator::ofTestItems, test));
     if (!training.hasFolds() || training.job().groups().byTime() || pooled.isEmpty()) {
       return ofTest;
     }
@@ -36,7 +47,31 @@ record Evidence(Estimate estimate, List<JudgedAnswer> answers) {
             evidence ->
                 ofPooled.score().isBetterThan(evidence.estimate.score())
                     && ofPooled.differsFrom(evidence.estimate))
-        .or(() -> Optional.of(new Evidence(estimator.ofFolds(all, gain), all)));
+        .or(() -> Optional.of(new Evidence(some -> estimator.ofFolds(some, gain), all)));
+  }
+
+  /** The answers as the networks gave them. */
+  List<HeldOutAnswer> heldOut(FinishedTraining training) {
+    Set<Position> judged = answers.stream().map(JudgedAnswer::position).collect(Collectors.toSet());
+    return training.heldOut().stream()
+        .filter(held -> judged.contains(new Position(held.split(), held.index())))
+        .toList();
+  }
+
+  /** What can be promised after these changes to the dataset. */
+  Estimate verdict(FinishedTraining training, DataChanges changes) {
+    if (changes.isEmpty()) {
+      return estimate;
+    }
+    TrainingJob job = training.job();
+    return new CautiousEstimate(
+            training.judge(),
+            estimator,
+            place -> job.groups().position(place.split(), place.index()),
+            split -> job.split(split).items(),
+            heldOut(training),
+            answers.stream().allMatch(one -> job.isApart(one.position().split())))
+        .of(changes);
   }
 
   /** The share of wrong answers, or the mean distance, of always guessing. */

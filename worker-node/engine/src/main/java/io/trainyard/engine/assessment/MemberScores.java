@@ -2,28 +2,19 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.engine.targets.HeldOutAnswer;
-import io.trainyard.engine.targets.JudgedAnswer;
-import io.trainyard.engine.targets.Position;
 import io.trainyard.engine.trees.AddedTrees;
 import io.trainyard.engine.trees.TreeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /** Scores the network and each kind of trees on the items of the verdict. */
 record MemberScores(FinishedTraining training, List<HeldOutAnswer> answers) {
   /** Empty for a model without trees. */
   static List<MemberScore> of(FinishedTraining training, Evidence evidence) {
-    Set<Position> judged =
-        evidence.answers().stream().map(JudgedAnswer::position).collect(Collectors.toSet());
     List<HeldOutAnswer> answers =
-        training.heldOut().stream()
-            .filter(held -> !held.members().isEmpty())
-            .filter(held -> judged.contains(new Position(held.split(), held.index())))
-            .toList();
+        evidence.heldOut(training).stream().filter(held -> !held.members().isEmpty()).toList();
     return answers.isEmpty() ? List.of() : new MemberScores(training, answers).all();
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,10 @@ public final class PairedAnswers {
   private static final double DEVIATIONS = 1.96 * Math.sqrt(Estimator.FOLD_DEPENDENCE);
 
   private final ScoreMetric metric;
+  private final ModelAnswers before;
+  private final ModelAnswers after;
+  private final History history;
+  private final Map<Integer, Answer> later;
   private final List<Pair> pairs = new ArrayList<>();
 
   /** What the earlier model lost on all items, by the labels that it had. */
@@ -46,11 +51,24 @@ public final class PairedAnswers {
 
   private record Pair(int group, Loss before, Loss after) {}
 
-  /** Both have the positions and classes of the later version. */
-  public PairedAnswers(ModelAnswers before, ModelAnswers after) {
+  /**
+   * What the answers of the two models cannot show.
+   *
+   * @param others the answers of further models that may have suggested changes
+   * @param added the positions of the items that the earlier version lacks
+   * @param apart the positions of the items that no model learns
+   */
+  public record History(List<ModelAnswers> others, IntPredicate added, IntPredicate apart) {
+    static final History NONE = new History(List.of(), at -> false, at -> false);
+  }
+
+  /** All answers have the positions and classes of the later version. */
+  public PairedAnswers(ModelAnswers before, ModelAnswers after, History history) {
+    this.before = before;
+    this.after = after;
+    this.history = history;
     metric = after.metric();
-    Map<Integer, Answer> later =
-        after.answers().stream().collect(Collectors.toMap(Answer::position, one -> one));
+    later = after.answers().stream().collect(Collectors.toMap(Answer::position, one -> one));
     for (Answer old : before.answers()) {
       Answer now = later.get(old.position());
       Loss then = loss(old.label(), old.answer());
@@ -84,7 +102,8 @@ public final class PairedAnswers {
     Loss after = Loss.sum(pairs.stream().map(Pair::after));
     double gain = before.rate() - after.rate();
     double margin = DEVIATIONS * deviation(before, after);
-    double low = gain - margin;
+    double low =
+        gain > margin && !isBetterApart() ? discounted(gain - margin, before) : gain - margin;
     double high =
         gain + margin >= 0 ? gain + margin : Math.min(0, gain + margin + headStart(before));
     return ImprovementWords.addTo(
@@ -98,11 +117,68 @@ public final class PairedAnswers {
             high,
             (int) pairs.stream().filter(pair -> pair.after.lost < pair.before.lost).count(),
             (int) pairs.stream().filter(pair -> pair.after.lost > pair.before.lost).count(),
-            Stream.concat(
+            Stream.of(
                     Stream.of(Improvement.ONLY_MISTAKES).filter(code -> onlyMistakes()),
+                    Stream.of(Improvement.OWN_ANSWERS).filter(code -> gain > margin && low <= 0),
                     caveats.stream())
+                .flatMap(codes -> codes)
                 .toList(),
             ""));
+  }
+
+  /**
+   * Labels that follow a model's answers favour its successors, also on other items: they betray
+   * what the model had learned. So a gain counts only beyond what the changes gave any model.
+   */
+  private double discounted(double gain, Loss shared) {
+    double relief =
+        Stream.concat(Stream.of(before), history.others.stream())
+            .mapToDouble(this::relief)
+            .max()
+            .orElseThrow();
+    double rest = gain - relief / Math.max(1, shared.size);
+    return CautiousEstimate.looksSelfLabelled(errors(history.added), errors(history.added.negate()))
+        ? Math.min(0, rest)
+        : rest;
+  }
+
+  /** How much of a model's loss the corrections and the leaving out have taken away. */
+  private double relief(ModelAnswers model) {
+    double corrected = 0;
+    for (Answer old : model.answers()) {
+      Answer now = later.get(old.position());
+      if (now != null) {
+        corrected += Math.max(0, loss(old).lost - loss(now.label(), old.answer()).lost);
+      }
+    }
+    Loss all = Loss.sum(model.answers().stream().map(this::loss));
+    Loss gone =
+        Loss.sum(model.answers().stream().filter(one -> one.position() < 0).map(this::loss));
+    return corrected + Math.max(0, gone.lost - all.rate() * gone.size);
+  }
+
+  private double[] errors(IntPredicate positions) {
+    return after.answers().stream()
+        .filter(one -> positions.test(one.position()))
+        .mapToDouble(one -> loss(one).rate())
+        .toArray();
+  }
+
+  /** Items that no model has learned and nobody has changed cannot be flattered. */
+  private boolean isBetterApart() {
+    List<Answer> untouched =
+        before.answers().stream()
+            .filter(old -> history.apart.test(old.position()))
+            .filter(old -> old.label().equals(later.getOrDefault(old.position(), old).label()))
+            .toList();
+    return new PairedAnswers(new ModelAnswers(metric, untouched), after, History.NONE)
+        .improvement("", List.of())
+        .outcome()
+        .equals(Improvement.BETTER);
+  }
+
+  private Loss loss(Answer one) {
+    return loss(one.label(), one.answer());
   }
 
   private Score score(Loss sum) {

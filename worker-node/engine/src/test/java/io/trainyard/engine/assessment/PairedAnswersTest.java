@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.assessment.ModelAnswers.Answer;
+import io.trainyard.engine.assessment.PairedAnswers.History;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ class PairedAnswersTest {
 
     assertThat(found.sentence())
         .isEqualTo(
-            "It helped: 98 % right, before 86 %, on the 100 items that both were tested on, by the newest labels (13 fixed, 1 newly wrong).");
+            "It helped: 13 fixed and 1 newly wrong (+12 %), of the 100 items that both were tested on, by the newest labels.");
     assertThat(found.low()).isCloseTo(0.12 - 1.96 * Math.sqrt(1.5 * 14) / 100, within(1e-9));
     assertThat(compare(classes(100, at -> at < 2), classes(100, at -> at < 14)).outcome())
         .isEqualTo(Improvement.WORSE);
@@ -59,9 +60,9 @@ class PairedAnswersTest {
             all(ScoreMetric.ERROR, List.of(10.0), List.of(12.0)),
             all(ScoreMetric.ERROR, List.of(10.0), List.of(7.0)));
 
-    assertThat(tags.sentence()).startsWith("It helped: an F1 of 80 %, before 67 %");
+    assertThat(tags.sentence()).startsWith("It helped: the F1 changes by +13 %");
     assertThat(none.outcome()).isEqualTo(Improvement.WITHIN_NOISE);
-    assertThat(numbers.sentence()).startsWith("It got worse: off by 3, before 2,");
+    assertThat(numbers.sentence()).startsWith("It got worse: the error changes by +1 on");
   }
 
   @ParameterizedTest
@@ -106,6 +107,57 @@ class PairedAnswersTest {
 
     assertThat(found.before()).isEqualTo(ScoreMetric.ACCURACY.of(1));
     assertThat(found.caveats()).containsExactly(Improvement.ONLY_MISTAKES);
+  }
+
+  @Test
+  void aGainAfterAcceptingTheModelsAnswersCountsOnlyOnItemsThatStayApart() {
+    ModelAnswers before = classes(400, at -> at < 120 || at >= 370);
+    ModelAnswers after = relabelled(classes(400, at -> at < 120), 50);
+
+    Improvement found = compare(before, after);
+
+    assertThat(found.fixed()).isEqualTo(30);
+    assertThat(found.outcome()).isEqualTo(Improvement.WITHIN_NOISE);
+    assertThat(found.caveats()).containsExactly(Improvement.ONLY_MISTAKES, Improvement.OWN_ANSWERS);
+    assertThat(
+            compare(before, after, new History(List.of(), at -> false, at -> at >= 300)).outcome())
+        .isEqualTo(Improvement.BETTER);
+  }
+
+  @Test
+  void correctingWhatTheModelHadLearnedHelpsUnlessAnotherModelSuggestedIt() {
+    ModelAnswers before = classes(400, at -> false);
+    ModelAnswers other = classes(400, at -> at < 50);
+    ModelAnswers after = relabelled(other, 50);
+
+    assertThat(compare(before, after).outcome()).isEqualTo(Improvement.BETTER);
+    assertThat(
+            compare(before, after, new History(List.of(other), at -> false, at -> false)).caveats())
+        .containsExactly(Improvement.OWN_ANSWERS);
+  }
+
+  @Test
+  void addedItemsHelpUnlessTheyAreAsEasyAsAModelsOwnAnswers() {
+    ModelAnswers before = classes(400, at -> at % 5 < 2);
+    History added = new History(List.of(), at -> at >= 400, at -> false);
+
+    assertThat(compare(before, classes(800, at -> at % 5 == 0), added).outcome())
+        .isEqualTo(Improvement.BETTER);
+    assertThat(compare(before, classes(800, at -> at < 400 && at % 5 == 0), added).outcome())
+        .isEqualTo(Improvement.WITHIN_NOISE);
+  }
+
+  /** The first items get the model's answer as their label. */
+  private static ModelAnswers relabelled(ModelAnswers model, int items) {
+    return new ModelAnswers(
+        model.metric(),
+        model.answers().stream()
+            .map(
+                one ->
+                    one.position() < items
+                        ? new Answer(one.position(), one.group(), one.answer(), one.answer())
+                        : one)
+            .toList());
   }
 
   @Test
@@ -162,6 +214,10 @@ class PairedAnswersTest {
   }
 
   private static Improvement compare(ModelAnswers before, ModelAnswers after) {
-    return new PairedAnswers(before, after).improvement("run", List.of());
+    return compare(before, after, History.NONE);
+  }
+
+  private static Improvement compare(ModelAnswers before, ModelAnswers after, History history) {
+    return new PairedAnswers(before, after, history).improvement("run", List.of());
   }
 }

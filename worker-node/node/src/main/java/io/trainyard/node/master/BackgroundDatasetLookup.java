@@ -36,6 +36,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private final Executor background;
   private final MonotonicTimer timer;
   private final Map<String, CachedAnswer> answers = new ConcurrentHashMap<>();
+  private final Map<String, List<String>> earlier = new ConcurrentHashMap<>();
 
   /** An answer and the time of its look-up. */
   private record CachedAnswer(Answer answer, long since) {}
@@ -65,6 +66,11 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
     remember(ref, pending);
     background.execute(() -> lookUpNow(ref));
     return pending;
+  }
+
+  @Override
+  public List<String> earlierVersions(String datasetId) {
+    return earlier.getOrDefault(datasetId, List.of());
   }
 
   private static Answer pending(String sentence, ReasonCode code, String ref) {
@@ -104,8 +110,12 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private void lookUpNow(String ref) {
     try {
       DatasetView found = datasets.find(ref);
-      boolean several = found.version() != null && found.name().equals(ref);
-      remember(ref, new Answer.Ready(found.id(), several ? datasets.versions(ref) : List.of()));
+      List<DatasetView> versions = found.version() == null ? List.of() : datasets.versions(ref);
+      List<String> ids = versions.stream().map(DatasetView::id).toList();
+      for (int at = 0; at < ids.size(); at++) {
+        earlier.put(ids.get(at), ids.subList(at + 1, ids.size()));
+      }
+      remember(ref, new Answer.Ready(found.id(), found.name().equals(ref) ? versions : List.of()));
     } catch (TrainyardException e) {
       if (isAbsent(e) && ref.equals(TaskRequest.DEFAULT_DATASET)) {
         storeMnist(ref);

@@ -12,6 +12,11 @@ public interface DatasetReadiness {
   /** The state of a dataset, by its name or id. May start a look-up in the background. */
   Answer lookUp(String ref);
 
+  /** The ids of the versions before a dataset that has been looked up, the newest first. */
+  default List<String> earlierVersions(String datasetId) {
+    return List.of();
+  }
+
   /** The state of a dataset. */
   sealed interface Answer {
     /** The dataset is stored. */

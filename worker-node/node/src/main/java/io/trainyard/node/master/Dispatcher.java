@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.JournalEntry;
@@ -55,7 +56,7 @@ final class Dispatcher {
   /** Opens attempts for queued runs on free slots. */
   void dispatch(RunRegistry registry) {
     DispatchPlan.plan(registry, availableWorkers(), waitReasons::readyDataset, decisions::pending)
-        .forEach(this::open);
+        .forEach(attempt -> open(attempt, registry));
   }
 
   /** The free slots of each worker, by its id. */
@@ -78,21 +79,32 @@ final class Dispatcher {
         .toList();
   }
 
-  private void open(DispatchPlan.PlannedAttempt attempt) {
+  private void open(DispatchPlan.PlannedAttempt attempt, RunRegistry registry) {
     String workerId = attempt.worker().owner().workerId();
     RunError failure = waitReasons.failure(attempt.run()).orElse(null);
+    Estimate earlier =
+        waitReasons.earlierEstimate(attempt.run(), attempt.datasetId(), registry).orElse(null);
     decisions.append(
         new AttemptOpened(attempt.run().id(), attempt.attempt(), workerId, attempt.datasetId()),
-        openedAt -> send(attempt, openedAt, failure));
+        openedAt -> send(attempt, openedAt, failure, earlier));
   }
 
   /** Sends the task once the journal has confirmed that the AttemptOpened counts. */
   private void send(
-      DispatchPlan.PlannedAttempt attempt, long openedAt, @Nullable RunError runFailure) {
+      DispatchPlan.PlannedAttempt attempt,
+      long openedAt,
+      @Nullable RunError runFailure,
+      @Nullable Estimate earlier) {
     Run run = attempt.run();
     Task task =
         new Task(
-            run.id(), attempt.attempt(), run.spec(), attempt.datasetId(), openedAt, runFailure);
+            run.id(),
+            attempt.attempt(),
+            run.spec(),
+            attempt.datasetId(),
+            openedAt,
+            runFailure,
+            earlier);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
     var unused =

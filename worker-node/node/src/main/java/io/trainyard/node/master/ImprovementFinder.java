@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.ImprovementWords;
 import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.PairedAnswers;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares a model with one of an earlier version of its dataset. Blocking; thread-safe. */
 record ImprovementFinder(
     StoredModelLoader.Blobs answers, Function<String, Optional<VersionChain>> datasets) {
+  /** For each version. */
+  private static final int MOST_OTHERS = 5;
 
   Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
     ModelResolver models = new ModelResolver(registry);
@@ -52,11 +55,11 @@ record ImprovementFinder(
     if (chain.isEmpty() || (steps == 0 && !datasetOf(other).equals(datasetOf(run)))) {
       return ImprovementWords.unknown(other.id(), 0, Improvement.OTHER_DATASET);
     }
-    return compare(other, run, chain.subList(0, steps + 1));
+    return compare(registry, other, run, chain.subList(0, steps + 1));
   }
 
   /** The run that this one comes from, or else the newest of the nearest version that has one. */
-  private static Optional<Run> earlierRun(RunRegistry registry, Run run, List<String> versions) {
+  static Optional<Run> earlierRun(RunRegistry registry, Run run, List<String> versions) {
     Stream<Run> ancestors =
         Stream.iterate(
                 Optional.of(run),
@@ -78,13 +81,53 @@ record ImprovementFinder(
   }
 
   /** The chain goes from the version of the later run to that of the earlier one. */
-  private Improvement compare(Run earlier, Run later, List<VersionChain> chain) throws IOException {
+  private Improvement compare(
+      RunRegistry registry, Run earlier, Run later, List<VersionChain> chain) throws IOException {
     Optional<ModelAnswers> before = answersOf(earlier);
     Optional<ModelAnswers> after = answersOf(later);
     if (before.isEmpty() || after.isEmpty()) {
       return ImprovementWords.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
     }
+    VersionChain now = chain.get(0);
+    int firstAdded = chain.get(chain.size() - 1).items().nextId();
+    int firstTested = now.items().position(Split.TEST, 0);
+    PairedAnswers.History history =
+        new PairedAnswers.History(
+            otherAnswers(registry, earlier, chain),
+            position -> now.items().idAt(position) >= firstAdded,
+            position -> position >= firstTested && now.manifest().testDrawn() == null);
+    return new PairedAnswers(translated(before.get(), chain), after.get(), history)
+        .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes(chain)));
+  }
+
+  /** Any model that was there before a change may have suggested it. */
+  private List<ModelAnswers> otherAnswers(
+      RunRegistry registry, Run compared, List<VersionChain> chain) throws IOException {
+    List<ModelAnswers> others = new ArrayList<>();
+    for (int steps = 1; steps < chain.size(); steps++) {
+      String version = step(chain.get(steps - 1)).info().parent();
+      List<VersionChain> since = chain.subList(0, steps + 1);
+      List<Run> runs =
+          registry
+              .newestFirst()
+              .filter(run -> version.equals(run.datasetId()) && !run.id().equals(compared.id()))
+              .filter(run -> run.answersId().isPresent())
+              .limit(MOST_OTHERS)
+              .toList();
+      for (Run run : runs) {
+        answersOf(run).ifPresent(found -> others.add(translated(found, since)));
+      }
+    }
+    return others;
+  }
+
+  /** From the last version of the chain to its first. */
+  private static ModelAnswers translated(ModelAnswers answers, List<VersionChain> chain) {
     VersionChain old = chain.get(chain.size() - 1);
+    return answers.translated(position -> old.positionIn(chain.get(0), position), classes(chain));
+  }
+
+  private static IntUnaryOperator classes(List<VersionChain> chain) {
     IntUnaryOperator classes = IntUnaryOperator.identity();
     for (VersionChain version : chain.subList(0, chain.size() - 1)) {
       IntUnaryOperator onwards = classes;
@@ -93,10 +136,7 @@ record ImprovementFinder(
           index ->
               index >= map.size() || map.get(index) < 0 ? -1 : onwards.applyAsInt(map.get(index));
     }
-    ModelAnswers translated =
-        before.get().translated(position -> old.positionIn(chain.get(0), position), classes);
-    return new PairedAnswers(translated, after.get())
-        .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes));
+    return classes;
   }
 
   private static List<String> caveats(

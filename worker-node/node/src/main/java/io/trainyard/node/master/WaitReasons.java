@@ -4,10 +4,13 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Tells why queued runs wait, for the dispatcher and for users. Safe for use by any thread. */
@@ -35,11 +38,25 @@ public final class WaitReasons {
       return Optional.empty();
     }
     if (run.datasetId() != null) {
-      return Optional.of(run.datasetId());
+      // The task needs the earlier versions, which a look-up finds.
+      boolean unknown =
+          run.spec().newerDataset() != null
+              && datasets.lookUp(run.datasetId()) instanceof DatasetReadiness.Answer.Pending;
+      return unknown ? Optional.empty() : Optional.of(run.datasetId());
     }
     return datasets.lookUp(run.spec().dataset()) instanceof DatasetReadiness.Answer.Ready ready
         ? Optional.of(ready.idAt(run.submission().submittedAt()))
         : Optional.empty();
+  }
+
+  /** The estimate of the model that a run on a later version of a dataset is compared with. */
+  Optional<Estimate> earlierEstimate(Run run, String datasetId, RunRegistry registry) {
+    List<String> versions = datasets.earlierVersions(datasetId);
+    return versions.isEmpty()
+        ? Optional.empty()
+        : ImprovementFinder.earlierRun(registry, run, versions)
+            .map(Run::result)
+            .map(RunResult::estimate);
   }
 
   /** Why a run that may start has to fail at once; empty if it can train. */

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.Run;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     checkpoint; null for a new network
  * @param steering the changes to apply, see {@link io.trainyard.node.run.SteeringList#plan}
  * @param failure why the run has to fail without training; usually null
+ * @param earlier the estimate of a model of an earlier version of the dataset
  */
 public record AttemptSpec(
     String runId,
@@ -29,7 +31,21 @@ public record AttemptSpec(
     List<Checkpoint> checkpoints,
     @Nullable Checkpoint startFrom,
     List<Steering> steering,
-    @Nullable RunError failure) {
+    @Nullable RunError failure,
+    @Nullable Estimate earlier) {
+
+  AttemptSpec(
+      String runId,
+      int attempt,
+      RunSpec spec,
+      String datasetId,
+      List<Checkpoint> checkpoints,
+      @Nullable Checkpoint startFrom,
+      List<Steering> steering,
+      @Nullable RunError failure) {
+    this(runId, attempt, spec, datasetId, checkpoints, startFrom, steering, failure, null);
+  }
+
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
     steering = List.copyOf(steering);
@@ -47,6 +63,7 @@ public record AttemptSpec(
         newestFirst,
         run.submission().startFrom(),
         run.steering().plan(),
-        task.failure());
+        task.failure(),
+        task.earlier());
   }
 }

@@ -7,11 +7,13 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.dataset.FirstLabels;
 import io.trainyard.node.dataset.LoadedDataset;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
@@ -212,6 +214,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                     dataset.test())
                 .withGroups(resources.data().groups(dataset.manifest(), control::retryUntilStop)),
             attemptSpec.steering());
+    DataChanges changes =
+        new FirstLabels(resources.data().versions(dataset.manifest(), control::retryUntilStop))
+            .changes(attemptSpec.earlier(), control::countStep);
     CheckpointSaver checkpointSaver =
         new CheckpointSaver(
             attemptSpec,
@@ -232,7 +237,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(submitted, job, trees.addTo(finished), loadSeconds)
+          ? finish(submitted, job, trees.addTo(finished), changes, loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.
@@ -258,11 +263,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelProvenance submitted,
       TrainingJob job,
       TrainingOutcome.Finished finished,
+      DataChanges changes,
       double loadSeconds)
       throws IOException {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     RunResult result =
-        new ModelSaver(resources.blobs()::putVerified, curve, resources.weights())
+        new ModelSaver(resources.blobs()::putVerified, curve, resources.weights(), changes)
             .save(attemptSpec, submitted, job, finished, loadSeconds, control);
     return new SessionOutcome.Finished(result);
   }

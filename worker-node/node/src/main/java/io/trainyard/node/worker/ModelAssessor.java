@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.ModelAnswers;
 import io.trainyard.engine.assessment.ValidationCurve;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
-record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
+record ModelAssessor(ValidationCurve curve, WeightsSource weights, DataChanges changes) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
@@ -77,7 +78,8 @@ record ModelAssessor(ValidationCurve curve, WeightsSource weights) {
   private Optional<Assessor.Result> ofHeldOut(
       TrainedModel model, TrainingJob job, List<HeldOutAnswer> heldOut, TrainingControl control) {
     try {
-      return Assessor.assess(new FinishedTraining(model, job, heldOut, () -> step(control)), curve);
+      return Assessor.assess(
+          new FinishedTraining(model, job, heldOut, () -> step(control)), curve, changes);
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {

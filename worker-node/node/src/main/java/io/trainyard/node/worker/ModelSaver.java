@@ -5,6 +5,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelFile;
@@ -29,9 +30,10 @@ final class ModelSaver {
   private final VerifiedBlobs blobs;
   private final ModelAssessor assessor;
 
-  ModelSaver(VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights) {
+  ModelSaver(
+      VerifiedBlobs blobs, ValidationCurve curve, WeightsSource weights, DataChanges changes) {
     this.blobs = blobs;
-    this.assessor = new ModelAssessor(curve, weights);
+    this.assessor = new ModelAssessor(curve, weights, changes);
   }
 
   /** Stores a blob and checks what has been stored. */

@@ -97,6 +97,20 @@ abstract class VersionsFixture {
     return onto(versions.size(), request, files);
   }
 
+  VersionChain newest() {
+    return VersionChain.find(versions.get(versions.size() - 1).id(), this::manifest, this::blob)
+        .orElseThrow();
+  }
+
+  void removeOldest() {
+    manifests.remove(versions.remove(0).id());
+  }
+
+  private DatasetManifest manifest(String id) {
+    return Optional.ofNullable(manifests.get(id))
+        .orElseThrow(() -> new TrainyardException(ErrorCode.DATASET_NOT_FOUND, id));
+  }
+
   VersionChanges changes() {
     return Objects.requireNonNull(versions.get(versions.size() - 1).version()).changes();
   }

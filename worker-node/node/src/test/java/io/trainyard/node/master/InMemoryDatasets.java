@@ -41,12 +41,21 @@ public final class InMemoryDatasets implements Datasets {
   List<Integer> itemShape = List.of(28, 28, 1);
   int classes = 10;
 
+  /** If there are any, the only dataset; the newest first. */
+  List<DatasetView> versions = List.of();
+
   /** Of each split; without any, no run gets folds. */
   long itemsInManifest;
 
   @Override
   public DatasetView find(String ref) {
     onFind.run();
+    if (!versions.isEmpty()) {
+      return versions.stream()
+          .filter(view -> List.of(view.name(), view.versionName(), view.id()).contains(ref))
+          .findFirst()
+          .orElseThrow();
+    }
     String id = idByName.getOrDefault(ref, idByName.containsValue(ref) ? ref : null);
     if (id == null) {
       throw new TrainyardException(ErrorCode.DATASET_NOT_FOUND, "There is no dataset " + ref + ".");
@@ -77,6 +86,11 @@ public final class InMemoryDatasets implements Datasets {
         null,
         tagLabel,
         null);
+  }
+
+  @Override
+  public List<DatasetView> versions(String ref) {
+    return versions.isEmpty() ? List.of(find(ref)) : versions;
   }
 
   @Override

@@ -7,10 +7,13 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.node.choice.TrainingData;
+import io.trainyard.node.run.RunScenario;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +69,37 @@ class QueuedVersionTest {
     assertThat(noted("trash", 2).dataset()).isEqualTo("trash@2");
     assertThat(noted("trash", 2).newerDataset()).isTrue();
     assertThat(noted("t".repeat(80), 2).dataset()).isEqualTo("id2");
+  }
+
+  @Test
+  void aCloneOfARunThatHasNotStartedKeepsItsVersion() {
+    InMemoryDatasets datasets = new InMemoryDatasets();
+    RunScenario scenario = new RunScenario();
+    scenario.then(
+        new JournalEvent.Submitted("a", noted("trash", 1), "hash", null, null, null, null));
+    // The second version is stored long after the submission.
+    int later = Integer.MAX_VALUE;
+    datasets.versions = List.of(version("trash", later), version("trash", 1));
+
+    assertThat(
+            new DerivedRuns(datasets)
+                .cloneRun(scenario.run("a"), CloneRequest.SAME)
+                .spec()
+                .dataset())
+        .isEqualTo("id1");
+  }
+
+  @Test
+  void aLookUpFindsTheEarlierVersions() {
+    InMemoryDatasets datasets = new InMemoryDatasets();
+    datasets.versions = List.of(version("trash", 3), version("trash", 2), version("trash", 1));
+    DatasetReadiness lookup =
+        new BackgroundDatasetLookup(datasets, Runnable::run, new ManualTimer());
+
+    lookup.lookUp("trash@2");
+
+    assertThat(lookup.lookUp("trash@2")).isEqualTo(new DatasetReadiness.Answer.Ready("id2"));
+    assertThat(lookup.earlierVersions("id2")).containsExactly("id1");
   }
 
   private static RunSpec noted(String name, int number) {

@@ -9,6 +9,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.ValidationCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -115,7 +116,8 @@ final class LargeNetworkMain implements TrainingListener {
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
             new ValidationCurve(),
-            file -> folder)
+            file -> folder,
+            DataChanges.NONE)
         .save(
             new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null),
             submitted,

@@ -32,6 +32,7 @@ public record ImprovementSentences(Sentences sentences, Locale locale) {
     return outcome(it) + ": " + evidence(it);
   }
 
+  /** Only the difference: scores on these items would contradict the verdicts of the models. */
   private Optional<String> figures(Improvement it) {
     Score before = it.before();
     Score after = it.after();
@@ -39,8 +40,8 @@ public record ImprovementSentences(Sentences sentences, Locale locale) {
         ? Optional.empty()
         : sentences.find(
             "improvement.figures." + after.metric().word(),
-            text(after, it),
-            text(before, it),
+            after.value() < before.value() ? "-" : "+",
+            text(after.metric().of(Math.abs(after.value() - before.value())), it),
             it.sharedItems(),
             it.fixed(),
             it.broken());

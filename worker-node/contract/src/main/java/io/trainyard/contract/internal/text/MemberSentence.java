@@ -34,7 +34,8 @@ public record MemberSentence(Sentences sentences, Locale locale) {
     String first = String.join(", ", all.subList(0, last));
     return Optional.of(
         sentences.get(
-            "verdict.members", sentences.get("verdict.members.last", first, all.get(last))));
+            estimate.changed() == null ? "verdict.members" : "verdict.members.changed",
+            sentences.get("verdict.members.last", first, all.get(last))));
   }
 
   /** With the digits of the verdict. */

@@ -27,8 +27,14 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
         : fill("verdict.expect.forecast", estimate, next(new Horizon(span.steps(), span.unit())));
   }
 
-  /** "Always guessing gives 20 %." */
+  /** "Always guessing gives 20 %.", and the score on changed data if that is better. */
   public String baseline(Estimate estimate) {
+    if (estimate.changed() != null) {
+      return withFigures("verdict.baseline.", estimate)
+          + " "
+          + sentences.get(
+              "verdict.changed", withFigures("verdict.bar.", estimate.byNewestLabels()));
+    }
     ForecastSpan span = estimate.span();
     return span == null
         ? withFigures("verdict.baseline.", estimate)
@@ -47,6 +53,9 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
 
   /** On what the estimate rests. */
   public String measured(Estimate estimate) {
+    if (estimate.changed() != null) {
+      return sentences.get("verdict.measured.changed", estimate.items());
+    }
     ForecastSpan span = estimate.span();
     return span == null
         ? sentences.get("verdict.measured", estimate.items())
