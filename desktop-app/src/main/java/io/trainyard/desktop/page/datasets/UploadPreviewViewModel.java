@@ -17,7 +17,6 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -225,7 +224,7 @@ final class UploadPreviewViewModel {
     BiConsumer<StagedUpload, StoreAnswer> saved =
         (now, answer) -> {
           requests.giveUp(now);
-          next.accept(Objects.requireNonNullElse(answer.otherName(), answer.name()));
+          next.accept(answer.reference());
           if (selected.getAsBoolean()) {
             datasets.uploadSaved(now.id(), answer.id());
           } else {
