@@ -11,38 +11,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster that a command uses: the one of {@code --cluster}, else of TRAINYARD_CLUSTER, else
- * the local cluster. For one thread.
+ * whatever the home has. For one thread.
  */
 public final class ChosenCluster implements ClusterAccess {
   private final Console console;
   private @Nullable ClusterKind selected;
+  private @Nullable LocalClusterAccess local;
 
   public ChosenCluster(Console console) {
     this.console = console;
   }
 
-  private static ClusterKind parse(String name) {
+  private static @Nullable ClusterKind parse(String name) {
     if (name.isBlank()) {
-      return ClusterKind.BOX;
+      return null;
     }
     try {
       return ClusterKind.valueOf(name.strip().toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
       throw new UsageException(
-          ClusterKind.VARIABLE + " must be box or compose, not " + name + ".", e);
+          ClusterKind.VARIABLE + " must be embedded, box or compose, not " + name + ".", e);
     }
   }
 
   /** The local cluster, whatever the environment says. */
   static ChosenCluster localCluster(Console console) {
-    ChosenCluster local = new ChosenCluster(console);
-    local.choose(ClusterKind.BOX);
-    return local;
+    return of(console, ClusterKind.BOX);
+  }
+
+  static ChosenCluster of(Console console, ClusterKind kind) {
+    ChosenCluster cluster = new ChosenCluster(console);
+    cluster.choose(kind);
+    return cluster;
   }
 
   /** Overrides the environment from now on. */
   public void choose(ClusterKind chosen) {
     selected = chosen;
+    local = null;
   }
 
   /** Passes the choice of the command line on to a child process with this environment. */
@@ -58,11 +64,14 @@ public final class ChosenCluster implements ClusterAccess {
    * @throws UsageException if TRAINYARD_CLUSTER has an unknown value
    */
   public boolean isCompose() {
-    ClusterKind kind =
-        selected == null
-            ? parse(console.environment().getOrDefault(ClusterKind.VARIABLE, ""))
-            : selected;
-    return kind == ClusterKind.COMPOSE;
+    return kind() == ClusterKind.COMPOSE;
+  }
+
+  /** Null if the user has chosen none. */
+  public @Nullable ClusterKind kind() {
+    return selected == null
+        ? parse(console.environment().getOrDefault(ClusterKind.VARIABLE, ""))
+        : selected;
   }
 
   @Override
@@ -81,6 +90,11 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   @Override
+  public boolean runsEmbedded() {
+    return access().runsEmbedded();
+  }
+
+  @Override
   public String token() {
     return access().token();
   }
@@ -91,6 +105,13 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   private ClusterAccess access() {
-    return isCompose() ? new ComposeClusterAccess(console) : new LocalClusterAccess(console);
+    return isCompose() ? new ComposeClusterAccess(console) : local();
+  }
+
+  LocalClusterAccess local() {
+    if (local == null) {
+      local = new LocalClusterAccess(console, kind());
+    }
+    return local;
   }
 }

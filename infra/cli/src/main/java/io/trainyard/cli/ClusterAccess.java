@@ -10,11 +10,16 @@ public interface ClusterAccess {
   /** A client of the cluster, which is started first if necessary; prints to this console. */
   TrainyardClient ensureUp(Console progress);
 
-  /** A client of the cluster; its calls fail if the cluster does not run. */
+  /** A client of the cluster. Only an embedded mode that has data is started for it. */
   TrainyardClient client();
 
   /** Memory of the local cluster's processes in bytes; empty if there is no local cluster. */
   OptionalLong memoryBytes();
+
+  /** Whether the running one is the embedded mode. */
+  default boolean runsEmbedded() {
+    return false;
+  }
 
   /** The bearer token of the REST API. */
   String token();

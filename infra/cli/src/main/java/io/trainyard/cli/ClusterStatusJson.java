@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
@@ -34,7 +35,12 @@ record ClusterStatusJson(
         .map(
             b ->
                 new ClusterStatusJson(
-                    new Cluster(b.topology(), b.phase(), b.copies(), b.totalMemory()),
+                    new Cluster(
+                        b.topology(),
+                        b.phase(),
+                        b.copies(),
+                        b.totalMemory(),
+                        b.move().orElse(null)),
                     b.services().stream().map(s -> ServiceView.of(s, runs)).toList(),
                     null,
                     null))
@@ -51,6 +57,7 @@ record ClusterStatusJson(
             "compose",
             ready ? LocalClusterPhase.READY : LocalClusterPhase.STARTING,
             COMPOSE_COPIES,
+            null,
             null),
         composeContainers.stream().map(ServiceView::of).toList(),
         null,
@@ -69,12 +76,19 @@ record ClusterStatusJson(
   /**
    * The whole cluster.
    *
-   * @param name {@code default} or {@code full} for a local cluster, or {@code compose}
+   * @param name {@code embedded}, {@code default} or {@code full} for a local cluster, or {@code
+   *     compose}
    * @param state READY once all services have answered
    * @param copies how often each chunk is stored
    * @param memoryBytes of all processes; null for containers
+   * @param move omitted unless data is moving between the modes
    */
-  record Cluster(String name, LocalClusterPhase state, int copies, @Nullable Long memoryBytes) {}
+  record Cluster(
+      String name,
+      LocalClusterPhase state,
+      int copies,
+      @Nullable Long memoryBytes,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveProgress move) {}
 
   /**
    * One service.

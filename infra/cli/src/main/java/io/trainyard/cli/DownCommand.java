@@ -3,8 +3,10 @@ package io.trainyard.cli;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,13 +51,13 @@ public final class DownCommand implements Callable<Integer> {
           "This computer has joined the cluster of another one, whose data only that computer can"
               + " delete. To leave the cluster, type `trainyard leave`.");
     }
-    LocalClusterDataPurge data = LocalClusterDataPurge.of(home);
-    if (purge && !yes && !confirmPurge(data.describe())) {
+    if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home).describe())) {
       return ExitCode.USAGE;
     }
     stop(home);
     if (purge) {
-      data.deleteAll();
+      // Listed again, because a move may have renamed the folders meanwhile.
+      LocalClusterDataPurge.of(home).deleteAll();
       console.print("The data of the local cluster was deleted.");
     }
     return ExitCode.OK;
@@ -89,9 +91,15 @@ public final class DownCommand implements Callable<Integer> {
               : "Stopped processes that a crashed local cluster had left: " + leftovers + ".");
       return;
     }
-    console.print("Stopping the local cluster ...");
+    boolean embedded =
+        Files.exists(LocalClusterFolder.of(home, Topology.embedded()).startedProcessesFile());
+    console.print("Stopping " + LocalClusterStatusPrinter.name(embedded) + " ...");
     end.shutDown();
     LocalCluster.cleanUp(home);
-    console.print("The local cluster has stopped; its data stays in " + home.folder() + ".");
+    console.print(
+        (embedded ? "The embedded mode" : "The local cluster")
+            + " has stopped; its data stays in "
+            + home.folder()
+            + ".");
   }
 }

@@ -103,13 +103,11 @@ public final class JoinCommand implements Callable<Integer> {
   private Integer start(Topology topology, RequestedPorts ports, @Nullable ThreadLimit limit)
       throws IOException, InterruptedException {
     TrainyardHome home = console.home();
-    SupervisorClient supervisorClient = new SupervisorClient(home);
     SupervisorOptions wanted =
         SupervisorOptions.of(home, topology, ports)
             .withThreads(limit)
             .withExtraWorkers(workers == null);
-    LocalClusterStatus ready =
-        new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
+    LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
     UpCommand.rejectOtherThreads(threads, ready);
     new LocalClusterStatusPrinter(console).print(ready, false);
     return ExitCode.OK;

@@ -10,37 +10,111 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.ClusterFile;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.port.RequestedPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
-/** The local cluster, at the addresses in the cluster.json of the user's Trainyard folder. */
+/**
+ * The embedded mode or the local cluster, at the addresses in the cluster.json of the user's
+ * Trainyard folder.
+ */
 public final class LocalClusterAccess implements ClusterAccess {
   private final Console console;
+  private final @Nullable ClusterKind chosen;
 
-  public LocalClusterAccess(Console console) {
+  /** A command starts nothing again that the user has stopped while it runs. */
+  private boolean connected;
+
+  /**
+   * @param chosen null for whatever the home has
+   */
+  public LocalClusterAccess(Console console, @Nullable ClusterKind chosen) {
     this.console = console;
+    this.chosen = chosen;
+  }
+
+  /** The start of the chosen mode. */
+  SupervisorOptions options() {
+    if (chosen == null) {
+      return SupervisorOptions.ofHome(console.home(), ports());
+    }
+    Topology topology = chosen == ClusterKind.EMBEDDED ? Topology.embedded() : Topology.standard();
+    return SupervisorOptions.of(console.home(), topology, ports());
+  }
+
+  private RequestedPorts ports() {
+    return RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", ""));
+  }
+
+  /** Says how to start the home without moving its data. */
+  static String notRunning(TrainyardHome home) {
+    HomeMode mode = HomeMode.of(home);
+    Topology topology = mode.topology();
+    if (topology.isEmbedded()) {
+      return "The local cluster is not running; `trainyard start` starts the embedded mode, and"
+          + " `trainyard up` a cluster.";
+    }
+    return "The local cluster is not running; start it with `trainyard up%s`."
+        .formatted(topology.equals(Topology.full()) ? " --full" : "");
   }
 
   @Override
   public TrainyardClient ensureUp(Console progress) {
+    connected = true;
+    start(options().expectingWork(), progress);
+    return client();
+  }
+
+  /** Starts the embedded mode if it has the data, and waits for a move. It never begins one. */
+  private void prepareReading() throws IOException {
     TrainyardHome home = console.home();
-    SupervisorOptions wanted =
-        SupervisorOptions.of(
-            home,
-            Topology.standard(),
-            RequestedPorts.parse(console.environment().getOrDefault("TRAINYARD_PORTS", "")));
+    HomeMode mode = HomeMode.of(home);
+    SupervisorClient supervisor = new SupervisorClient(home);
+    boolean runs = supervisor.process().isPresent();
+    boolean starts =
+        runs
+            ? mode.startsForReading() || !Files.exists(home.clusterFile())
+            : mode.startsForReading() && chosen != ClusterKind.BOX;
+    if (runs && starts) {
+      Optional<LocalClusterStatus> now =
+          supervisor.status().filter(status -> status.phase().isAlive());
+      now.ifPresent(status -> refuseOtherData(mode, status));
+      starts = now.isPresent() || (mode.startsForReading() && chosen != ClusterKind.BOX);
+    }
+    if (starts) {
+      start(SupervisorOptions.ofHome(home, ports()), TerminalOutput.of(console).errorConsole());
+    }
+  }
+
+  /** If both modes have data, an answer of the running one would be wrong. */
+  private void refuseOtherData(HomeMode mode, LocalClusterStatus running) {
+    SupervisorOptions wanted = options();
+    if (!wanted.accepts(running)
+        && mode.hasData(wanted.plan().topology())
+        && running.move().isEmpty()) {
+      throw new LocalClusterException(
+          "You have chosen %s, but %s is running, which has other data. Change to it with `trainyard --cluster %s start`."
+              .formatted(
+                  LocalClusterStatusPrinter.name(!running.isEmbedded()),
+                  LocalClusterStatusPrinter.name(running.isEmbedded()),
+                  running.isEmbedded() ? "box" : "embedded"));
+    }
+  }
+
+  private static void start(SupervisorOptions wanted, Console progress) {
     try {
-      LocalClusterStatus ready =
-          new LocalClusterStartup(progress, new SupervisorClient(home)).awaitReady(wanted);
-      assert ready.failure() == null;
-      return client();
+      var unused = new LocalClusterStartup(progress).awaitReady(wanted);
     } catch (IOException e) {
       throw new LocalClusterException(
           "The local cluster could not be started: " + e.getMessage() + ".", e);
@@ -52,6 +126,15 @@ public final class LocalClusterAccess implements ClusterAccess {
 
   @Override
   public TrainyardClient client() {
+    if (!connected) {
+      connected = true;
+      try {
+        prepareReading();
+      } catch (IOException e) {
+        throw new LocalClusterException(
+            "The supervisor cannot be asked: " + e.getMessage() + ".", e);
+      }
+    }
     return TrainyardClient.ofOwnCluster(
         ClientConfig.of(addresses(), token()), console.home().tokenFile());
   }
@@ -70,6 +153,11 @@ public final class LocalClusterAccess implements ClusterAccess {
   }
 
   @Override
+  public boolean runsEmbedded() {
+    return clusterFile().topology().equals(Topology.embedded().name());
+  }
+
+  @Override
   public String token() {
     try {
       return console.home().token().secret();
@@ -85,24 +173,30 @@ public final class LocalClusterAccess implements ClusterAccess {
   }
 
   private List<URI> addresses() {
-    Path file = console.home().clusterFile();
-    if (!Files.exists(file)) {
-      throw new TrainyardException(
-          ErrorCode.MASTER_UNAVAILABLE,
-          "The local cluster is not running; start it with `trainyard up`.");
-    }
+    ClusterFile cluster = clusterFile();
+    List<String> addresses = new ArrayList<>(List.of(cluster.master().split(",", -1)));
+    // Workers forward requests to the master, and they stream logs while the master is down.
+    addresses.addAll(cluster.workers());
     try {
-      ClusterFile cluster = ClusterFile.read(file);
-      List<URI> addresses = new ArrayList<>();
-      for (String master : cluster.master().split(",", -1)) {
-        addresses.add(URI.create(master));
-      }
-      // Workers forward requests to the master, and they stream logs while the master is down.
-      cluster.workers().forEach(worker -> addresses.add(URI.create(worker)));
-      return addresses;
-    } catch (IOException | IllegalArgumentException e) {
-      throw new LocalClusterException(
-          "The file " + file + " cannot be read: " + e.getMessage() + ".", e);
+      return addresses.stream().map(URI::create).toList();
+    } catch (IllegalArgumentException e) {
+      throw unreadable(e);
     }
+  }
+
+  private ClusterFile clusterFile() {
+    try {
+      return ClusterFile.read(console.home().clusterFile());
+    } catch (NoSuchFileException e) {
+      throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, notRunning(console.home()), e);
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private LocalClusterException unreadable(Exception cause) {
+    return new LocalClusterException(
+        "The file " + console.home().clusterFile() + " cannot be read: " + cause.getMessage() + ".",
+        cause);
   }
 }

@@ -2,8 +2,10 @@ package io.trainyard.cli;
 
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Prints the status of the local cluster and of its services. */
@@ -31,23 +33,43 @@ final class LocalClusterStatusPrinter {
   }
 
   void print(LocalClusterStatus status, String state) {
-    String memory = memoryText(status.totalMemory());
-    console.print(
-        status.topology().equals(Topology.joined(0).name())
-            ? "The workers for the other computer's cluster are %s: %s of memory."
-                .formatted(state, memory)
-            : "The %s local cluster is %s: %s, %s of memory."
-                .formatted(status.topology(), state, copiesText(status), memory));
+    console.print(headline(status, state));
     if (status.movedAside() != null && state.equals(READY)) {
       console.print(
           "Data of an incompatible configuration was moved to " + status.movedAside() + ".");
     }
     printServices(status);
+    if (status.isEmbedded()
+        && status.move().isEmpty()
+        && status.workers() + status.countExtraWorkers() == 0) {
+      console.print("A worker starts when there is work, and stops a minute after it.");
+    }
     if (status.countExtraWorkers() > 0) {
       console.print(
           "Extra workers for searches: %d. They stop a minute after their last work."
               .formatted(status.countExtraWorkers()));
     }
+  }
+
+  private static String headline(LocalClusterStatus status, String state) {
+    String memory = memoryText(status.totalMemory());
+    Optional<MoveProgress> move = status.move();
+    if (move.isPresent()) {
+      return "The data is moving to %s: %s."
+          .formatted(name(status.isEmbedded()), StartProgressPrinter.text(move.get()));
+    } else if (status.isEmbedded()) {
+      return "The embedded mode is %s: %s of memory.".formatted(state, memory);
+    } else if (status.topology().equals(Topology.joined(0).name())) {
+      return "The workers for the other computer's cluster are %s: %s of memory."
+          .formatted(state, memory);
+    }
+    return "The %s local cluster is %s: %s, %s of memory."
+        .formatted(status.topology(), state, copiesText(status), memory);
+  }
+
+  /** A mode, for the middle of a sentence. */
+  static String name(boolean embedded) {
+    return embedded ? "the embedded mode" : "the local cluster";
   }
 
   void printServices(LocalClusterStatus status) {

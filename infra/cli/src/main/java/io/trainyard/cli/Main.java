@@ -33,7 +33,7 @@ public final class Main implements Callable<Integer> {
     this.cluster = cluster;
   }
 
-  @Option(names = "--cluster", paramLabel = "box|compose")
+  @Option(names = "--cluster", paramLabel = "embedded|box|compose")
   void choose(ClusterKind kind) {
     cluster.choose(kind);
   }
@@ -63,6 +63,7 @@ public final class Main implements Callable<Integer> {
     ChosenCluster cluster = new ChosenCluster(console);
     CommandLine root = new CommandLine(new Main(console, cluster));
     root.addSubcommand(new DesktopCommand(console, cluster));
+    root.addSubcommand(new StartCommand(console, cluster));
     root.addSubcommand(new UpCommand(console, cluster));
     root.addSubcommand(new DownCommand(console, cluster));
     root.addSubcommand(new StatusCommand(console, cluster));

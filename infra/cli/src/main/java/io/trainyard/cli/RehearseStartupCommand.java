@@ -2,6 +2,7 @@ package io.trainyard.cli;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
@@ -24,8 +25,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * {@code trainyard rehearse}: starts and stops a temporary local cluster once, to create the class
- * archives and unpack the maths library that make every later start faster. The build calls it.
+ * {@code trainyard rehearse}: starts and stops both modes once in a temporary home, to create the
+ * class archives and unpack the maths library that make every later start faster. The build calls
+ * it.
  */
 @Command(name = "rehearse", hidden = true, mixinStandardHelpOptions = true)
 public final class RehearseStartupCommand implements Callable<Integer> {
@@ -109,25 +111,28 @@ public final class RehearseStartupCommand implements Callable<Integer> {
 
   /**
    * Returns the exit code of the window. A server may lack its libraries, and must still get the
-   * archives of the cluster.
+   * other archives. The window and the supervisor get those of the embedded mode, which is first.
    */
   private int startAndStop(Path stage) throws IOException, InterruptedException {
-    CommandLine up = new CommandLine(UpCommand.forLocalCluster(consoleFor(stage)));
-    CommandLine down = new CommandLine(DownCommand.forLocalCluster(consoleFor(stage)));
-    int started = up.execute("--detach", "--workers", "1");
+    int shown = startAndStop(stage, ClusterKind.EMBEDDED, window);
+    var unused = startAndStop(stage, ClusterKind.BOX, false);
+    return shown;
+  }
+
+  private int startAndStop(Path stage, ClusterKind kind, boolean shows)
+      throws IOException, InterruptedException {
+    Console staged = consoleFor(stage);
+    ChosenCluster cluster = ChosenCluster.of(staged, kind);
+    int started =
+        new CommandLine(new UpCommand(staged, cluster)).execute("--detach", "--workers", "1");
+    int shown = ExitCode.OK;
     if (started == ExitCode.OK) {
-      useCluster(consoleFor(stage));
+      useCluster(clientCommands(staged, cluster));
+      shown = shows ? new DesktopCommand(staged, cluster).createClassArchive() : ExitCode.OK;
+      TrainingRehearsal.run(clientCommands(staged, cluster), stage);
     }
-    boolean shows = window && started == ExitCode.OK;
-    int shown =
-        shows
-            ? new DesktopCommand(consoleFor(stage), ChosenCluster.localCluster(console))
-                .createClassArchive()
-            : ExitCode.OK;
-    if (started == ExitCode.OK) {
-      TrainingRehearsal.run(clientCommands(consoleFor(stage)), stage);
-    }
-    int ended = down.execute();
+    // Without the data, the next start has nothing to move.
+    int ended = new CommandLine(new DownCommand(staged, cluster)).execute("--purge", "--yes");
     if (started != ExitCode.OK || ended != ExitCode.OK) {
       throw new LocalClusterException(
           "The rehearsal failed; Trainyard works without it, but starts more slowly.");
@@ -139,16 +144,14 @@ public final class RehearseStartupCommand implements Callable<Integer> {
    * Loads the classes of requests and answers, here and in the master. If a command fails, it
    * prints why, and the archives only lack some classes.
    */
-  private static void useCluster(Console console) {
-    CommandLine commands = clientCommands(console);
+  private static void useCluster(CommandLine commands) {
     commands.execute("runs");
     commands.execute("dataset", "list");
   }
 
-  private static CommandLine clientCommands(Console console) {
+  private static CommandLine clientCommands(Console console, ChosenCluster cluster) {
     CommandContext context =
-        new CommandContext(
-            TerminalOutput.of(console), ChosenCluster.localCluster(console), Clock.systemUTC());
+        new CommandContext(TerminalOutput.of(console), cluster, Clock.systemUTC());
     CommandLine commands = ClientCommands.addTo(new CommandLine(CommandSpec.create()), context);
     commands.setCaseInsensitiveEnumValuesAllowed(true);
     return commands;

@@ -54,8 +54,7 @@ public final class RotateCommand implements Callable<Integer> {
       console.print("The cluster is no longer shared; other computers must leave and join again.");
     }
     if (running.isPresent()) {
-      var unused =
-          new LocalClusterStartup(console, supervisor).awaitReady(likeBefore(home, running.get()));
+      var unused = new LocalClusterStartup(console).awaitReady(likeBefore(home, running.get()));
     }
     return ExitCode.OK;
   }
@@ -73,8 +72,11 @@ public final class RotateCommand implements Callable<Integer> {
   /** Programs of the user know the ports. */
   private static SupervisorOptions likeBefore(TrainyardHome home, LocalClusterStatus before) {
     Topology kind =
-        before.topology().equals(Topology.full().name()) ? Topology.full() : Topology.standard();
-    Topology topology = kind.withWorkers(before.workers());
+        Topology.withOwnData().stream()
+            .filter(one -> one.name().equals(before.topology()))
+            .findFirst()
+            .orElseThrow();
+    Topology topology = kind.isEmbedded() ? kind : kind.withWorkers(before.workers());
     Map<String, Integer> ports = new HashMap<>();
     for (ServiceStatus service : before.services()) {
       if (topology.services().contains(Service.named(service.name()))) {

@@ -68,7 +68,7 @@ public final class StatusCommand implements Callable<Integer> {
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
       print(health);
     } else {
-      console.print("The local cluster is not running; start it with `trainyard up`.");
+      console.print(LocalClusterAccess.notRunning(home));
     }
     return status.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
   }

@@ -6,9 +6,11 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,6 +21,10 @@ import picocli.CommandLine.Option;
 /** {@code trainyard up}: starts the cluster unless it runs. */
 @Command(name = "up", mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
+  /** For those who ask for several workers in the embedded mode. */
+  public static final String ONE_WORKER =
+      "In the embedded mode, one worker trains on all cores; `trainyard up` starts a cluster with several.";
+
   private static final String PORTS = "TRAINYARD_PORTS";
 
   private final Console console;
@@ -56,11 +62,6 @@ public final class UpCommand implements Callable<Integer> {
     this.cluster = cluster;
   }
 
-  /** Starts the local cluster, whatever the environment says. */
-  public static UpCommand forLocalCluster(Console console) {
-    return new UpCommand(console, ChosenCluster.localCluster(console));
-  }
-
   @Override
   public Integer call() throws Exception {
     if (compose || cluster.isCompose()) {
@@ -78,19 +79,25 @@ public final class UpCommand implements Callable<Integer> {
         SupervisorOptions.of(home, topology(), ports())
             .withThreads(threads == null ? null : new ThreadLimit(threads))
             .withExtraWorkers(workers == null);
-    if (wanted.topology().isJoined() && (full || servicesOnly || share)) {
+    if (Files.exists(home.joinedClusterFile()) && (full || servicesOnly || share || isEmbedded())) {
       throw new UsageException(
           "This computer has joined the cluster of another one, so it starts only workers. For a"
               + " cluster of its own, type `trainyard leave` first.");
     }
-    Optional<LocalClusterStatus> running = supervisorClient.status();
-    boolean found = running.isPresent() && running.get().phase().isAlive();
+    supervisorClient
+        .status()
+        .filter(now -> now.phase().isAlive() && wanted.accepts(now))
+        .ifPresent(this::rejectOtherTopology);
+    LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
+    boolean found = !ready.wasStartedByThisProcess();
     if (found) {
-      rejectOtherTopology(running.get());
+      // Another command may have started it a moment ago.
+      rejectOtherTopology(ready);
     }
-    LocalClusterStatus ready =
-        new LocalClusterStartup(console, supervisorClient).awaitReady(wanted);
     new LocalClusterStatusPrinter(console).print(ready, found);
+    if (isEmbedded() && workers != null && workers > 1) {
+      console.print(ONE_WORKER);
+    }
     if (share) {
       new JoinCommandPrinter(console, supervisorClient).print();
     }
@@ -109,17 +116,26 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private Topology topology() {
+    if (workers != null && workers < 1 && !servicesOnly) {
+      throw new LocalClusterException("--workers must be at least 1.");
+    }
+    if (isEmbedded()) {
+      if (full || servicesOnly || share) {
+        throw new UsageException(
+            "--full, --share and --services-only need a cluster, but you have chosen the embedded"
+                + " mode. Type `trainyard --cluster box up` with them.");
+      }
+      return Topology.embedded();
+    }
     Topology chosen = full ? Topology.full() : Topology.standard();
     if (servicesOnly) {
       return chosen.withoutNodes();
     }
-    if (workers == null) {
-      return chosen;
-    }
-    if (workers < 1) {
-      throw new LocalClusterException("--workers must be at least 1.");
-    }
-    return chosen.withWorkers(workers);
+    return workers == null ? chosen : chosen.withWorkers(workers);
+  }
+
+  private boolean isEmbedded() {
+    return cluster.kind() == ClusterKind.EMBEDDED;
   }
 
   private RequestedPorts ports() {
@@ -136,7 +152,7 @@ public final class UpCommand implements Callable<Integer> {
               + " local cluster is running. Stop it with `trainyard down` before you start the full"
               + " one.");
     }
-    if (workers != null && workers != running.workers()) {
+    if (workers != null && workers != running.workers() && !running.isEmbedded()) {
       throw new LocalClusterException(
           "The local cluster is running with a different number of workers: "
               + running.workers()

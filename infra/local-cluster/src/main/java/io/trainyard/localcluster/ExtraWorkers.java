@@ -47,7 +47,7 @@ public final class ExtraWorkers {
   public static void startFor(LocalCluster cluster, ThreadLimit limit) throws IOException {
     LocalClusterConfig config = cluster.workers().config();
     ExtraWorkerPlan plan = new ExtraWorkerPlan(limit, config.nodeIdPrefix(), Clock.systemUTC());
-    if (plan.mostWorkers() > config.topology().workers()) {
+    if (plan.mostWorkers() > Math.max(1, config.topology().workers())) {
       ExtraWorkers extra = new ExtraWorkers(cluster, plan, config.home().token().bearer());
       var unused =
           Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "extra-workers"))
@@ -58,7 +58,8 @@ public final class ExtraWorkers {
   private void tick() {
     Snapshot now = cluster.supervisor().snapshot();
     Optional<String> master = masterToAsk(now.services());
-    if (now.phase() != LocalClusterPhase.READY || master.isEmpty()) {
+    // The embedded mode has a worker during a search, and leaves its master alone otherwise.
+    if (now.phase() != LocalClusterPhase.READY || master.isEmpty() || cluster.workers().isEmpty()) {
       return;
     }
     try {

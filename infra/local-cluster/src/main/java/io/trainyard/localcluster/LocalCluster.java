@@ -9,6 +9,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.LaunchSpecFactory;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
+import io.trainyard.localcluster.mode.MoveCommit;
 import io.trainyard.localcluster.port.PortAllocator;
 import io.trainyard.localcluster.port.PortGuard;
 import io.trainyard.localcluster.port.PortReservations;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,28 +40,75 @@ public final class LocalCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCluster.class);
   private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(15);
 
-  private final HomeLock lock;
-  private final PortReservations reservations;
-  private final PortGuard portGuard;
+  private final @Nullable HomeLock lock;
+  private final PortReservations reservations = PortReservations.ofThisMachine();
+  private final PortGuard portGuard = new PortGuard();
+  private final boolean isFirstStart;
   private final Optional<Path> movedAside;
+  private final WorkerExitReporter reporter;
   private final SupervisorThread supervisorThread;
   private final LocalWorkers workers;
   private final LocalSharing sharing;
 
+  /** Prepares the folder and the ports, and starts nothing. */
   private LocalCluster(
-      HomeLock lock,
-      PortReservations reservations,
-      PortGuard portGuard,
-      LocalWorkers workers,
-      Optional<Path> movedAside,
-      SupervisorThread supervisorThread) {
+      @Nullable HomeLock lock,
+      TrainyardHome home,
+      LocalClusterFolder folder,
+      Topology topology,
+      RequestedPorts ports,
+      Installation installation)
+      throws IOException {
     this.lock = lock;
-    this.reservations = reservations;
-    this.portGuard = portGuard;
-    this.workers = workers;
-    this.sharing = new LocalSharing(workers);
-    this.movedAside = movedAside;
-    this.supervisorThread = supervisorThread;
+    isFirstStart = !folder.hasData();
+    try {
+      Clock clock = Clock.systemUTC();
+      movedAside = folder.prepare(DataLayoutFingerprint.of(topology), clock);
+      movedAside.ifPresent(p -> LOG.atWarn().addKeyValue("folder", p).log("moved old data aside"));
+      ServiceEndpoints endpoints = allocate(reservations, folder, topology, ports);
+      LocalClusterConfig config =
+          new LocalClusterConfig(home, folder, topology, endpoints, installation);
+      List<LaunchSpec> launchSpecs = new LaunchSpecFactory(config, System.getenv()).create();
+      StartedProcessesFile started = new StartedProcessesFile(folder.startedProcessesFile());
+      reporter = new WorkerExitReporter(started, endpoints, config.nodeIdPrefix(), home.token());
+      portGuard.protect(endpoints, topology.isJoined());
+      supervisorThread =
+          new SupervisorThread(launchSpecs, config, ChildProcess::start, clock, reporter);
+      supervisorThread.onTick(portGuard::retry);
+      RequestedPorts later =
+          topology.isEmbedded() ? ports : new RequestedPorts(Map.of(), ports.preferDefaults());
+      workers = new LocalWorkers(config, reservations, portGuard, later, supervisorThread);
+      sharing = new LocalSharing(workers);
+    } catch (IOException | RuntimeException e) {
+      portGuard.close();
+      reservations.close();
+      if (isFirstStart) {
+        FileTree.delete(folder.data());
+      }
+      throw e;
+    }
+  }
+
+  private static ServiceEndpoints allocate(
+      PortReservations reservations,
+      LocalClusterFolder folder,
+      Topology topology,
+      RequestedPorts ports)
+      throws IOException {
+    PortAllocator allocator =
+        new PortAllocator(
+            reservations,
+            topology.isEmbedded()
+                ? ports.without(
+                    ServiceKind.KAFKA, ServiceKind.CASSANDRA, ServiceKind.REDIS, ServiceKind.WORKER)
+                : ports);
+    ServiceEndpoints endpoints = allocator.allocate(topology.services());
+    if (!topology.isJoined()) {
+      return endpoints;
+    }
+    JoinedCluster joined = JoinedCluster.read(folder.joinedClusterFile()).refreshed();
+    joined.write(folder.joinedClusterFile());
+    return allocator.addRemote(endpoints, joined.membership().services());
   }
 
   /**
@@ -72,67 +121,37 @@ public final class LocalCluster implements AutoCloseable {
       TrainyardHome home, Topology topology, RequestedPorts ports, Installation installation)
       throws IOException, InterruptedException {
     HomeLock lock = HomeLock.acquire(home.clusterLock());
-    PortReservations reservations = PortReservations.ofThisMachine();
-    PortGuard portGuard = new PortGuard();
     try {
-      return start(lock, reservations, portGuard, home, topology, ports, installation);
+      // A command has done this already, with progress; a test has not.
+      SystemRequirements.prepare(topology, System.getenv(), (bytes, of) -> {});
+      recover(home);
+      LocalCluster cluster =
+          new LocalCluster(
+              lock, home, LocalClusterFolder.of(home, topology), topology, ports, installation);
+      ClusterFile.of(topology, cluster.endpoints()).write(home.clusterFile());
+      cluster.supervisorThread.start();
+      cluster.sharing().reopen();
+      return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      portGuard.close();
-      reservations.close();
       lock.close();
       throw e;
     }
   }
 
-  private static LocalCluster start(
-      HomeLock lock,
-      PortReservations reservations,
-      PortGuard portGuard,
-      TrainyardHome home,
-      Topology topology,
-      RequestedPorts ports,
-      Installation installation)
-      throws IOException, InterruptedException {
-    // A command has done this already, with progress; a test has not.
-    SystemRequirements.prepare(topology, System.getenv(), (bytes, of) -> {});
-    terminateOrphans(home);
-    Clock clock = Clock.systemUTC();
-    LocalClusterFolder folder = new LocalClusterFolder(home.localClusterFolder(topology.name()));
-    Optional<Path> movedAside = folder.prepare(DataLayoutFingerprint.of(topology), clock);
-    movedAside.ifPresent(p -> LOG.atWarn().addKeyValue("folder", p).log("moved old data aside"));
-    PortAllocator allocator = new PortAllocator(reservations, ports);
-    ServiceEndpoints endpoints = allocator.allocate(topology.services());
-    if (topology.isJoined()) {
-      JoinedCluster joined = JoinedCluster.read(folder.joinedClusterFile()).refreshed();
-      joined.write(folder.joinedClusterFile());
-      endpoints = allocator.addRemote(endpoints, joined.membership().services());
-    }
-    LocalClusterConfig config =
-        new LocalClusterConfig(home, folder, topology, endpoints, installation);
-    List<LaunchSpec> launchSpecs = new LaunchSpecFactory(config, System.getenv()).create();
-    WorkerExitReporter reporter =
-        new WorkerExitReporter(
-            new StartedProcessesFile(folder.startedProcessesFile()),
-            endpoints,
-            config.nodeIdPrefix(),
-            home.token());
-    portGuard.protect(endpoints, topology.isJoined());
-    ClusterFile.of(topology, endpoints).write(home.clusterFile());
-    SupervisorThread supervisorThread =
-        new SupervisorThread(launchSpecs, config, ChildProcess::start, clock, reporter);
-    supervisorThread.onTick(portGuard::retry);
-    supervisorThread.start();
-    LocalWorkers workers =
-        new LocalWorkers(
-            config,
-            reservations,
-            portGuard,
-            new RequestedPorts(Map.of(), ports.preferDefaults()),
-            supervisorThread);
+  /** Starts the services without nodes and tells no client. The caller keeps the home's lock. */
+  static LocalCluster startForMove(
+      TrainyardHome home, LocalClusterFolder folder, Topology topology, Installation installation)
+      throws IOException {
     LocalCluster cluster =
-        new LocalCluster(lock, reservations, portGuard, workers, movedAside, supervisorThread);
-    cluster.sharing().reopen();
+        new LocalCluster(
+            null, home, folder, topology.withoutNodes(), RequestedPorts.anyFree(), installation);
+    cluster.supervisorThread.start();
     return cluster;
+  }
+
+  /** How a broker or a Cassandra node ended that did not shut down in order. */
+  Optional<String> abruptEnd() {
+    return reporter.abruptEnd();
   }
 
   public ServiceEndpoints endpoints() {
@@ -170,11 +189,25 @@ public final class LocalCluster implements AutoCloseable {
       Files.deleteIfExists(config.home().clusterFile());
       Files.deleteIfExists(config.folder().startedProcessesFile());
       FileTree.delete(config.folder().scratch());
+      if (isFirstStart && masterNeverServed()) {
+        // Otherwise the empty folder would decide the mode of the home.
+        FileTree.delete(config.folder().data());
+      }
     } finally {
       portGuard.close();
       reservations.close();
-      lock.close();
+      if (lock != null) {
+        lock.close();
+      }
     }
+  }
+
+  private boolean masterNeverServed() {
+    return supervisorThread
+        .snapshot()
+        .failure()
+        .filter(failure -> Service.named(failure.service()).kind() != ServiceKind.WORKER)
+        .isPresent();
   }
 
   /**
@@ -188,15 +221,22 @@ public final class LocalCluster implements AutoCloseable {
     try {
       HomeLock cluster = HomeLock.acquire(home.clusterLock());
       try {
-        Files.deleteIfExists(home.clusterFile());
         Files.deleteIfExists(home.supervisorFile());
-        return terminateOrphans(home);
+        return recover(home);
       } finally {
         cluster.close();
       }
     } finally {
       supervisor.close();
     }
+  }
+
+  /** Ends what a crash has left, and completes or discards a move. Needs the home's lock. */
+  static int recover(TrainyardHome home) throws IOException, InterruptedException {
+    Files.deleteIfExists(home.clusterFile());
+    int ended = terminateOrphans(home);
+    MoveCommit.recover(home);
+    return ended;
   }
 
   /** Checks the folders of all topologies, because the crashed cluster may have had another one. */

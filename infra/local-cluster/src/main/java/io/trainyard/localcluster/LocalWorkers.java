@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds workers to the running local cluster and removes them. The next start does not keep these
@@ -27,6 +28,7 @@ public final class LocalWorkers {
   private final List<String> extra = new ArrayList<>();
   private LocalClusterConfig config;
   private boolean changedByUser;
+  private @Nullable Service onDemand;
 
   LocalWorkers(
       LocalClusterConfig config,
@@ -94,6 +96,28 @@ public final class LocalWorkers {
     }
   }
 
+  synchronized boolean isEmpty() {
+    return config.endpoints().servicesOf(ServiceKind.WORKER).isEmpty();
+  }
+
+  /** Starts the worker of the embedded mode, unless there is a worker. */
+  synchronized void addOnDemand() throws IOException {
+    if (isEmpty()) {
+      Service worker = nextWorker(config.endpoints());
+      start(worker);
+      onDemand = worker;
+    }
+  }
+
+  /** Does nothing if {@link #addOnDemand} has started none, or the user has removed it. */
+  synchronized void removeOnDemand() throws IOException {
+    Service worker = onDemand;
+    onDemand = null;
+    if (worker != null) {
+      stop(worker);
+    }
+  }
+
   /** Starts an additional service. Returns before it is ready. */
   synchronized void start(Service service) throws IOException {
     ServiceEndpoints now = config.endpoints();
@@ -115,7 +139,7 @@ public final class LocalWorkers {
   /**
    * Asks a worker to hand over its run and exit. Returns before it has exited.
    *
-   * @throws LocalClusterException if there is no such worker, or it is the last one
+   * @throws LocalClusterException if there is no such worker, or it is the last one of a cluster
    */
   public synchronized void remove(String name) throws IOException {
     List<Service> workers = config.endpoints().servicesOf(ServiceKind.WORKER);
@@ -127,14 +151,18 @@ public final class LocalWorkers {
                 () ->
                     new LocalClusterException(
                         "This local cluster has no such worker; it has " + names(workers) + "."));
-    if (workers.size() == 1) {
+    boolean embedded = config.topology().isEmbedded();
+    if (workers.size() == 1 && !embedded) {
       throw new LocalClusterException(
           name + " is the last worker and stays; `trainyard down` stops the whole cluster.");
     }
     changedByUser = true;
     extra.remove(name);
+    if (worker.equals(onDemand)) {
+      onDemand = null;
+    }
     stop(worker);
-    if (countRegular() == 0) {
+    if (countRegular() == 0 && !embedded) {
       // One must stay after the search.
       extra.remove(0);
     }
@@ -161,6 +189,8 @@ public final class LocalWorkers {
   }
 
   private static String names(List<Service> workers) {
-    return workers.stream().map(Service::name).collect(Collectors.joining(", "));
+    return workers.isEmpty()
+        ? "none"
+        : workers.stream().map(Service::name).collect(Collectors.joining(", "));
   }
 }

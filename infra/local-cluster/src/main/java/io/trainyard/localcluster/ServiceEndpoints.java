@@ -27,7 +27,7 @@ public record ServiceEndpoints(
   }
 
   /** Adds a service without an internal port. */
-  ServiceEndpoints with(Service service, int port) {
+  public ServiceEndpoints with(Service service, int port) {
     Map<Service, Integer> more = new LinkedHashMap<>(clientPorts);
     more.put(service, port);
     return new ServiceEndpoints(more, internalPorts);
@@ -71,11 +71,17 @@ public record ServiceEndpoints(
 
   /** How many copies Cassandra keeps of each blob. */
   public int replicationFactor() {
-    return Math.min(2, servicesOf(ServiceKind.CASSANDRA).size());
+    return isEmbedded() ? 1 : Math.min(2, servicesOf(ServiceKind.CASSANDRA).size());
   }
 
+  /** Whether there are only nodes, which keep their state in a folder. */
+  public boolean isEmbedded() {
+    return clientPorts.keySet().stream().allMatch(service -> service.kind().isNode());
+  }
+
+  /** Empty in the embedded mode. */
   public String redisUri() {
-    return address(new Service(ServiceKind.REDIS, 1));
+    return String.join(",", addresses(ServiceKind.REDIS));
   }
 
   public List<String> addresses(ServiceKind kind) {

@@ -25,7 +25,7 @@ public final class SystemRequirements {
       Topology topology, Map<String, String> environment, Download.Progress ofJava)
       throws InterruptedException {
     check(topology, System.getProperty("os.name"));
-    if (!topology.isJoined() && ServiceJava.ofThisMachine().find().isEmpty()) {
+    if (topology.isCluster() && ServiceJava.ofThisMachine().find().isEmpty()) {
       JavaDownload.ofThisMachine(environment).install(ofJava);
     }
   }
@@ -41,9 +41,10 @@ public final class SystemRequirements {
   }
 
   static void check(Topology topology, String system) {
-    if (!topology.isJoined() && !supportsLocalCluster(system)) {
+    if (topology.isCluster() && !supportsLocalCluster(system)) {
       throw new LocalClusterException(
-          "A local cluster cannot run on Windows, because Cassandra 5 cannot. Run Trainyard in WSL 2,"
+          "A local cluster cannot run on Windows, because Cassandra 5 cannot. Use the embedded mode"
+              + " with `trainyard start`, run Trainyard in WSL 2,"
               + " start containers with `trainyard up --compose`, or `trainyard join` the cluster of"
               + " another computer.");
     }

@@ -7,7 +7,7 @@ import java.util.List;
  * Which services a local cluster has. Clusters with the same topology name share a data folder, so
  * a name must always mean the same brokers and Cassandra nodes. The number of workers may change.
  *
- * @param name {@code default}, {@code full} or {@code joined}
+ * @param name {@code embedded}, {@code default}, {@code full} or {@code joined}
  * @param brokers Kafka brokers, 1 or 3
  * @param cassandraNodes Cassandra nodes, 1 or 2
  * @param masters 0 or 1; without a master there are data services only
@@ -16,12 +16,23 @@ import java.util.List;
 public record Topology(String name, int brokers, int cassandraNodes, int masters, int workers) {
   public static final int MAX_WORKERS = 64;
   private static final String JOINED = "joined";
+  private static final String EMBEDDED = "embedded";
 
   public Topology {
     if (workers < 0 || workers > MAX_WORKERS) {
       throw new LocalClusterException(
           "A local cluster has 1 to " + MAX_WORKERS + " workers, not " + workers + ".");
     }
+  }
+
+  /** A master that keeps its state in SQLite and files. Its worker runs only on demand. */
+  public static Topology embedded() {
+    return new Topology(EMBEDDED, 0, 0, 1, 0);
+  }
+
+  /** Those that keep data on this computer, in the order in which a home prefers them. */
+  public static List<Topology> withOwnData() {
+    return List.of(embedded(), standard(), full());
   }
 
   /** One service of each kind, but two workers. */
@@ -43,6 +54,20 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     return name.equals(JOINED);
   }
 
+  public boolean isEmbedded() {
+    return name.equals(EMBEDDED);
+  }
+
+  /** Whether it has Kafka, Cassandra and Redis on this computer. */
+  public boolean isCluster() {
+    return !isEmbedded() && !isJoined();
+  }
+
+  /** For the middle of a sentence. */
+  public String description() {
+    return isEmbedded() ? "the embedded mode" : "the " + name + " local cluster";
+  }
+
   public Topology withWorkers(int count) {
     return new Topology(name, brokers, cassandraNodes, masters, count);
   }
@@ -53,7 +78,7 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
 
   /** How many copies Cassandra keeps of each blob. */
   public int replicationFactor() {
-    return Math.min(2, cassandraNodes);
+    return isEmbedded() ? 1 : Math.min(2, cassandraNodes);
   }
 
   /** In the order in which status output lists them. */
@@ -63,7 +88,7 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     add(services, ServiceKind.WORKER, workers);
     add(services, ServiceKind.KAFKA, brokers);
     add(services, ServiceKind.CASSANDRA, cassandraNodes);
-    add(services, isJoined() ? ServiceKind.TUNNEL : ServiceKind.REDIS, 1);
+    add(services, isJoined() ? ServiceKind.TUNNEL : ServiceKind.REDIS, isEmbedded() ? 0 : 1);
     return List.copyOf(services);
   }
 

@@ -14,7 +14,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WorkerExitReporter implements ChildProcessListener {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerExitReporter.class);
+  private static final int TERMINATED = 143;
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -36,7 +40,12 @@ final class WorkerExitReporter implements ChildProcessListener {
   private final ServiceEndpoints endpoints;
   private final String nodeIdPrefix;
   private final LocalAccessToken token;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final List<String> abruptEnds = new CopyOnWriteArrayList<>();
+
+  /** Made at its first use, because that takes long enough to delay the start of the master. */
+  private static final class Http {
+    static final HttpClient CLIENT = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  }
 
   /**
    * @param nodeIdPrefix the beginning of the workers' ids in the cluster, which their names lack
@@ -68,6 +77,9 @@ final class WorkerExitReporter implements ChildProcessListener {
         .addKeyValue("pid", pid)
         .addKeyValue("exitCode", exitCode)
         .log("process ended");
+    if (exitCode != 0 && exitCode != TERMINATED && isDurable(service)) {
+      abruptEnds.add(service.name() + " ended with exit code " + exitCode);
+    }
     if (service.kind() == ServiceKind.WORKER) {
       for (String master : endpoints.addresses(ServiceKind.MASTER)) {
         // No retry: without the report, the master notices the missing heartbeats.
@@ -79,6 +91,15 @@ final class WorkerExitReporter implements ChildProcessListener {
     } catch (IOException e) {
       logUnrecorded(service, e);
     }
+  }
+
+  private static boolean isDurable(Service service) {
+    return service.kind() == ServiceKind.KAFKA || service.kind() == ServiceKind.CASSANDRA;
+  }
+
+  /** How a broker or a Cassandra node ended that did not shut down in order. */
+  Optional<String> abruptEnd() {
+    return abruptEnds.stream().findFirst();
   }
 
   /**
@@ -124,7 +145,8 @@ final class WorkerExitReporter implements ChildProcessListener {
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofByteArray(Json.bytes(exit)))
             .build();
-    return http.sendAsync(request, BodyHandlers.discarding())
+    return Http.CLIENT
+        .sendAsync(request, BodyHandlers.discarding())
         .whenComplete((response, failure) -> log(worker, response, failure))
         .handle((response, failure) -> failure == null && response.statusCode() < 300);
   }

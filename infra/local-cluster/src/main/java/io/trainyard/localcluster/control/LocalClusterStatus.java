@@ -1,7 +1,10 @@
 package io.trainyard.localcluster.control;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
@@ -12,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status of the local cluster, as its supervisor reports it in JSON.
  *
- * @param topology {@code default} or {@code full}
+ * @param topology {@code embedded}, {@code default}, {@code full} or {@code joined}; during a move,
+ *     its target
  * @param workers without the extra ones that run for searches
  * @param copies how many copies the cluster keeps of each chunk
  * @param services in the order in which status output lists them; empty until the ports are chosen
@@ -22,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure one sentence, if the start failed
  * @param excerpt the last log lines of the service that failed
  * @param threads the most that compute at a time; null while it starts, and from older supervisors
+ * @param start null from older supervisors
  */
 public record LocalClusterStatus(
     LocalClusterPhase phase,
@@ -34,11 +39,65 @@ public record LocalClusterStatus(
     @Nullable String movedAside,
     @Nullable String failure,
     List<String> excerpt,
-    @Nullable Integer threads) {
+    @Nullable Integer threads,
+    @Nullable Start start) {
   public LocalClusterStatus {
     services = List.copyOf(services);
     memory = Map.copyOf(memory);
     excerpt = List.copyOf(excerpt);
+  }
+
+  public LocalClusterStatus(
+      LocalClusterPhase phase,
+      String topology,
+      int workers,
+      int copies,
+      long supervisorPid,
+      List<ServiceStatus> services,
+      Map<String, Long> memory,
+      @Nullable String movedAside,
+      @Nullable String failure,
+      List<String> excerpt,
+      @Nullable Integer threads) {
+    this(
+        phase,
+        topology,
+        workers,
+        copies,
+        supervisorPid,
+        services,
+        memory,
+        movedAside,
+        failure,
+        excerpt,
+        threads,
+        null);
+  }
+
+  /**
+   * How this supervisor has started.
+   *
+   * @param byPid the process that has launched it
+   * @param move null unless data is moving, which it does in the phase STARTING
+   * @param notes sentences for the user, in English
+   */
+  public record Start(long byPid, @Nullable MoveProgress move, List<String> notes) {}
+
+  @JsonIgnore
+  public boolean isEmbedded() {
+    return topology.equals(Topology.embedded().name());
+  }
+
+  public Optional<MoveProgress> move() {
+    return Optional.ofNullable(start).map(Start::move);
+  }
+
+  public List<String> notes() {
+    return start == null ? List.of() : start.notes();
+  }
+
+  public boolean wasStartedByThisProcess() {
+    return start != null && start.byPid() == ProcessHandle.current().pid();
   }
 
   /** How many further workers run only as long as there are searches. */

@@ -94,7 +94,8 @@ public final class SupervisorClient {
   }
 
   private static LocalClusterException notRunning() {
-    return new LocalClusterException("No local cluster is running; start one with `trainyard up`.");
+    return new LocalClusterException(
+        "No local cluster is running; start one with `trainyard start`.");
   }
 
   /** The supervisor's process. Empty if it does not run. */

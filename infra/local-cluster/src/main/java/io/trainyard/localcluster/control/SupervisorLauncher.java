@@ -22,6 +22,9 @@ import java.util.Map;
  * the window stops it.
  */
 public final class SupervisorLauncher {
+  /** The system property with the id of the process that has started the supervisor. */
+  static final String STARTER = "trainyard.starter";
+
   private static final long MAX_LOG_BYTES = 5L << 20;
 
   private final SupervisorOptions options;
@@ -54,6 +57,7 @@ public final class SupervisorLauncher {
             "-XX:+DisplayVMOutputToStderr",
             "-Xshare:auto"));
     command.add("-Dlogback.configurationFile=supervisor-logback.xml");
+    command.add("-D" + STARTER + "=" + ProcessHandle.current().pid());
     command.addAll(installationProperty());
     ClassPath classPath = classPath();
     ClassDataSharing archive =

@@ -1,10 +1,15 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.localcluster.DataMove;
 import io.trainyard.localcluster.ExtraWorkers;
 import io.trainyard.localcluster.LocalCluster;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.OnDemandWorker;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.ThreadLimit;
+import io.trainyard.localcluster.mode.MoveProgress;
+import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.process.ProcessMemory;
 import io.trainyard.localcluster.process.ServiceLogFile;
@@ -19,7 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,25 +32,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the supervisor: opens its HTTP endpoint, then starts the local cluster, and closes both in
- * reverse order.
+ * Runs the supervisor: opens its HTTP endpoint, moves the data if the mode changes, starts the
+ * local cluster, and closes all in reverse order.
  */
-final class SupervisorRuntime implements SupervisorServer.Commands {
+final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SupervisorRuntime.class);
   private static final int EXCERPT_LINES = 12;
   private static final int SECONDS_AFTER_FAILURE = 20;
 
   private final SupervisorOptions options;
-  private final CountDownLatch stopRequested = new CountDownLatch(1);
+  private final StartPlan plan;
+  private final List<String> notes;
+  private final CompletableFuture<Void> stopRequested = new CompletableFuture<>();
+
+  /** Held during the start, so that the shutdown finds all that was started. */
+  private final Object starting = new Object();
+
   private final StatusRevision revision = new StatusRevision();
   private @Nullable SupervisorServer supervisorServer;
   private volatile @Nullable LocalCluster cluster;
   private volatile @Nullable String failure;
   private volatile List<String> excerpt = List.of();
   private volatile boolean stopping;
+  private volatile @Nullable MoveProgress move;
 
+  /** Needs the supervisor's lock, so that the plan stays true. */
   SupervisorRuntime(SupervisorOptions options) {
     this.options = options;
+    this.plan = options.plan();
+    this.notes = new CopyOnWriteArrayList<>(plan.notes());
   }
 
   /** Opens the HTTP endpoint and writes {@code supervisor.json}, so that clients can connect. */
@@ -59,7 +74,20 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
 
   @Override
   public void down() {
-    stopRequested.countDown();
+    stopRequested.complete(null);
+  }
+
+  @Override
+  public void progress(MoveProgress progress) {
+    move = progress;
+    revision.increment();
+  }
+
+  @Override
+  public void note(String sentence) {
+    LOG.info("{}", sentence);
+    notes.add(sentence);
+    revision.increment();
   }
 
   @Override
@@ -93,25 +121,48 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
   /** Starts the cluster and blocks until a shutdown is requested. Returns the exit code. */
   int runUntilStopped() throws InterruptedException {
     try {
-      LocalCluster started =
-          LocalCluster.start(
-              options.home(), options.topology(), options.ports(), Installation.find());
-      cluster = started;
-      started.supervisor().onChange(revision::increment);
-      revision.increment();
-      if (options.extraWorkers()) {
-        ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
+      synchronized (starting) {
+        plan.check();
+        if (!stopRequested.isDone()) {
+          moveData();
+        }
+        if (!stopRequested.isDone()) {
+          startCluster();
+        }
       }
-      var unused =
-          started.supervisor().outcome().thenAccept(failed -> failed.ifPresent(this::fail));
     } catch (LocalClusterException e) {
       fail(String.valueOf(e.getMessage()), List.of());
     } catch (IOException | RuntimeException e) {
       LOG.atError().setCause(e).log("the local cluster could not start");
       fail("The local cluster could not start: " + e, List.of());
     }
-    stopRequested.await();
+    stopRequested.join();
     return failure == null ? 0 : 1;
+  }
+
+  private void moveData() throws IOException, InterruptedException {
+    Topology source = plan.source();
+    if (source != null) {
+      try {
+        new DataMove(options.home(), source, plan.topology(), this, stopRequested)
+            .run(Installation.find());
+      } finally {
+        move = null;
+      }
+    }
+  }
+
+  private void startCluster() throws IOException, InterruptedException {
+    LocalCluster started =
+        LocalCluster.start(options.home(), plan.topology(), options.ports(), Installation.find());
+    cluster = started;
+    started.supervisor().onChange(revision::increment);
+    revision.increment();
+    OnDemandWorker.startFor(started, options.expectsWork());
+    if (options.extraWorkers()) {
+      ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
+    }
+    var unused = started.supervisor().outcome().thenAccept(failed -> failed.ifPresent(this::fail));
   }
 
   /** Called on the supervisor's thread, which has already started to stop the services. */
@@ -132,7 +183,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
     revision.increment();
     Executor later = CompletableFuture.delayedExecutor(SECONDS_AFTER_FAILURE, TimeUnit.SECONDS);
     var unused =
-        CompletableFuture.runAsync(stopRequested::countDown, later)
+        CompletableFuture.runAsync(this::down, later)
             .whenComplete((done, e) -> LOG.info("exiting after a failed start"));
   }
 
@@ -143,10 +194,10 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
     List<ServiceStatus> services = now == null ? List.of() : now.services();
     return new LocalClusterStatus(
         phase(now),
-        options.topology().name(),
-        running == null ? options.topology().workers() : running.workers().countRegular(),
+        plan.topology().name(),
+        running == null ? plan.topology().workers() : running.workers().countRegular(),
         running == null
-            ? options.topology().replicationFactor()
+            ? plan.topology().replicationFactor()
             : running.endpoints().replicationFactor(),
         ProcessHandle.current().pid(),
         services,
@@ -154,7 +205,9 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
         running == null ? null : running.movedAside().map(Path::toString).orElse(null),
         failure,
         excerpt,
-        running == null ? null : ThreadLimit.of(System.getenv()).threads());
+        running == null ? null : ThreadLimit.of(System.getenv()).threads(),
+        new LocalClusterStatus.Start(
+            Long.getLong(SupervisorLauncher.STARTER, 0), move, List.copyOf(notes)));
   }
 
   private LocalClusterPhase phase(@Nullable Snapshot now) {
@@ -186,7 +239,11 @@ final class SupervisorRuntime implements SupervisorServer.Commands {
   void close() {
     stopping = true;
     revision.increment();
-    LocalCluster running = cluster;
+    down();
+    LocalCluster running;
+    synchronized (starting) {
+      running = cluster;
+    }
     try {
       if (running != null) {
         running.close();

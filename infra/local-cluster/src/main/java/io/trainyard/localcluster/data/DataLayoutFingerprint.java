@@ -14,6 +14,9 @@ import java.util.List;
  */
 public record DataLayoutFingerprint(String text) {
   public static DataLayoutFingerprint of(Topology topology) {
+    if (topology.isEmbedded()) {
+      return new DataLayoutFingerprint("layout 1\nembedded\n");
+    }
     List<String> facts = new ArrayList<>();
     facts.add("layout 1");
     facts.add("kafka kraft static-voters metadata-4 brokers " + topology.brokers());

@@ -1,16 +1,21 @@
 package io.trainyard.localcluster.data;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.DosFileAttributes;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes folders with all their content and measures their size. Never follows links. */
@@ -20,6 +25,55 @@ public final class FileTree {
   public static void delete(Path root) throws IOException {
     if (Files.exists(root)) {
       Files.walkFileTree(root, new Removal());
+    }
+  }
+
+  /** Keeps the times of the files. Does nothing if there is no such folder. */
+  public static void copy(Path root, Path target) throws IOException {
+    if (Files.exists(root)) {
+      Files.createDirectories(target.resolve("..").normalize());
+      for (Path path : list(root)) {
+        Files.copy(
+            path,
+            target.resolve(root.relativize(path)),
+            StandardCopyOption.COPY_ATTRIBUTES,
+            LinkOption.NOFOLLOW_LINKS);
+      }
+    }
+  }
+
+  /** Returns once all files and their names are on the disk. */
+  public static void sync(Path root) throws IOException {
+    for (Path path : list(root)) {
+      if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+        syncNames(path);
+      } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+        force(path, isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE);
+      }
+    }
+  }
+
+  /** Returns once the names in this folder are on the disk. Windows cannot open a folder. */
+  public static void syncNames(Path folder) throws IOException {
+    if (isPosix(folder)) {
+      force(folder, StandardOpenOption.READ);
+    }
+  }
+
+  private static boolean isPosix(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
+  private static void force(Path path, StandardOpenOption access) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, access)) {
+      channel.force(true);
+    }
+  }
+
+  /** Each folder before its content. */
+  private static List<Path> list(Path root) throws IOException {
+    try (Stream<Path> paths = Files.walk(root)) {
+      return paths.toList();
     }
   }
 

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceLogin;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,15 +23,54 @@ import java.util.UUID;
  * The data folder of one topology: the configuration, data, logs and temporary files of its
  * services. Only the process that holds the {@code HomeLock} may use it.
  *
- * @param root {@code box-default} or {@code box-full}
+ * @param root such as {@code box-embedded} or {@code box-default}
  */
 public record LocalClusterFolder(Path root) {
   /** A folder that has this file is a local cluster's data folder. */
   public static final String FINGERPRINT_FILE = "fingerprint";
 
+  private static final String MOVING = "moving";
+  private static final String CLUSTER_ID_FILE = "kafka-cluster-id";
   private static final String PASSWORD_FILE = "service-password";
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+  public static LocalClusterFolder of(TrainyardHome home, Topology topology) {
+    return new LocalClusterFolder(home.localClusterFolder(topology.name()));
+  }
+
+  /** Where a move builds its target. No version takes this folder for data. */
+  public static LocalClusterFolder ofMove(TrainyardHome home) {
+    return new LocalClusterFolder(home.localClusterFolder(MOVING));
+  }
+
+  public boolean isTargetOfMove() {
+    return root.endsWith("box-" + MOVING);
+  }
+
+  /** The data of all services. */
+  public Path data() {
+    return root.resolve("data");
+  }
+
+  public boolean hasData() {
+    return Files.isDirectory(data());
+  }
+
+  /** The database and the blobs of the embedded mode. */
+  public Path embeddedStore() {
+    return data().resolve("store");
+  }
+
+  /** Exists while the master of the embedded mode wants a worker. */
+  public Path demandFile() {
+    return scratch().resolve("demand");
+  }
+
+  /** Lets clients recognise the cluster after its data has moved here. */
+  public void takeClusterIdOf(LocalClusterFolder source) throws IOException {
+    PrivateFile.write(root.resolve(CLUSTER_ID_FILE), source.kafkaClusterId());
+  }
 
   /**
    * Creates the folder. Moves the data of another configuration aside and never deletes it.
@@ -55,7 +96,7 @@ public record LocalClusterFolder(Path root) {
 
   /** Kafka's cluster id. It is made once for each folder and is the same for all brokers. */
   public String kafkaClusterId() throws IOException {
-    return readOrCreate("kafka-cluster-id");
+    return readOrCreate(CLUSTER_ID_FILE);
   }
 
   /**
@@ -114,7 +155,7 @@ public record LocalClusterFolder(Path root) {
   }
 
   public Path data(Service service) {
-    return root.resolve("data").resolve(service.name());
+    return data().resolve(service.name());
   }
 
   public Path log(Service service) {

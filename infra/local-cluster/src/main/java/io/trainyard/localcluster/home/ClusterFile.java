@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param workers their URLs
  * @param kafka {@code host:port} of each broker
  * @param cassandra {@code host:port} of each node
- * @param redis its URI
- * @param topology {@code default} or {@code full}
+ * @param redis its URI; empty in the embedded mode
+ * @param topology {@code embedded}, {@code default}, {@code full} or {@code joined}
  */
 @JsonPropertyOrder({"format", "master", "workers", "kafka", "cassandra", "redis", "topology"})
 public record ClusterFile(

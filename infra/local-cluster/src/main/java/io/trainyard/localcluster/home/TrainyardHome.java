@@ -104,6 +104,16 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("box.lock");
   }
 
+  /** The lock of a command or window while it replaces or launches the supervisor. */
+  public Path launchLock() {
+    return folder.resolve("launch.lock");
+  }
+
+  /** What the last move between the modes has logged. */
+  public Path moveLog() {
+    return folder.resolve("move.log");
+  }
+
   /** Class archives for this computer's Java. May be deleted at any time. */
   public Path classArchives() {
     return folder.resolve("cache").resolve("classes");

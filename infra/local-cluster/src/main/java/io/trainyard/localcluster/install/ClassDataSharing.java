@@ -37,12 +37,14 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
   public enum JvmKind {
     MASTER(Program.NODE),
     WORKER(Program.NODE),
+    EMBEDDED_MASTER(Program.NODE),
+    EMBEDDED_WORKER(Program.NODE),
     KAFKA(Program.KAFKA),
     CASSANDRA(Program.CASSANDRA),
     SUPERVISOR(Program.CLI),
     DESKTOP(Program.DESKTOP);
 
-    /** The JVMs of a local cluster. */
+    /** The JVMs of a local cluster and of the embedded mode. */
     public static final Set<JvmKind> OF_LOCAL_CLUSTER =
         Set.copyOf(EnumSet.complementOf(EnumSet.of(DESKTOP)));
 

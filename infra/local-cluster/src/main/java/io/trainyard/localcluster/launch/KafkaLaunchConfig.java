@@ -25,7 +25,9 @@ final class KafkaLaunchConfig {
   List<String> command(Service broker) throws IOException {
     Path properties = config.folder().config(broker, "server.properties");
     Path logging = config.folder().config(broker, "log4j2.xml");
-    Files.writeString(properties, properties(broker));
+    // A move needs a clean stop, and the last of three brokers would wait for a quorum.
+    String ofMove = config.folder().isTargetOfMove() ? "\ncontrolled.shutdown.enable=false\n" : "";
+    Files.writeString(properties, properties(broker) + ofMove);
     Files.writeString(logging, ConfigTemplateReader.read("kafka-log4j2.xml"));
     return new JavaCommandLine(config.folder().scratch(broker), config.folder().logs())
         .withGuardedPorts()

@@ -2,7 +2,9 @@ package io.trainyard.localcluster.launch;
 
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.install.ClassDataSharing;
+import io.trainyard.localcluster.port.PortAllocator;
 import io.trainyard.localcluster.process.LaunchSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.Map;
 public final class LaunchSpecFactory {
   private static final Duration KAFKA_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration TIME_TO_FLUSH_A_MOVE = Duration.ofSeconds(90);
   private static final Duration TIME_TO_WRITE_ARCHIVE = Duration.ofSeconds(30);
 
   /**
@@ -65,7 +68,32 @@ public final class LaunchSpecFactory {
         NodeLaunchConfig.OWN_VARIABLES,
         folder,
         config.folder().log(service),
-        shutdownTimeout(service, command));
+        config.folder().isTargetOfMove()
+            ? TIME_TO_FLUSH_A_MOVE
+            : shutdownTimeout(service, command));
+  }
+
+  /**
+   * Prepares the program that copies all data between this cluster, which has no nodes, and the
+   * embedded mode. It has the settings of a master, but listens on no port.
+   */
+  public LaunchSpec createMove(LocalClusterFolder embedded) throws IOException {
+    Service master = new Service(ServiceKind.MASTER, 1);
+    NodeLaunchConfig node =
+        new NodeLaunchConfig(
+            config.with(config.endpoints().with(master, PortAllocator.defaultPort(master))),
+            environment);
+    Map<String, String> variables = node.environment(master);
+    variables.put(NodeLaunchConfig.EMBEDDED_DIR, embedded.embeddedStore().toString());
+    variables.put("TRAINYARD_DATA_DIR", config.folder().scratch(master).toString());
+    return new LaunchSpec(
+        master,
+        node.moveCommand(master, embedded.isTargetOfMove()),
+        variables,
+        NodeLaunchConfig.OWN_VARIABLES,
+        config.workingFolder(master),
+        config.home().moveLog(),
+        SHUTDOWN_TIMEOUT);
   }
 
   private Map<String, String> addedVariables(Service service) throws IOException {

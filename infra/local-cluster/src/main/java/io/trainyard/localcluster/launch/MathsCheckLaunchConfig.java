@@ -20,7 +20,7 @@ public record MathsCheckLaunchConfig(TrainyardHome home, Installation installati
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
         .add(NodeJvmTuning.forThisMachine().workerFlags(natives(), new ThreadLimit(1)))
-        .add(archives.flags(ClassDataSharing.JvmKind.WORKER, false))
+        .add(archives.flags(ClassDataSharing.JvmKind.EMBEDDED_WORKER, false))
         .run(classPath(), NodeLaunchConfig.MAIN, "--maths");
   }
 

@@ -40,6 +40,7 @@ final class NodeLaunchConfig {
 
   static final String MAIN = "io.trainyard.node.Main";
 
+  static final String EMBEDDED_DIR = "TRAINYARD_EMBEDDED_DIR";
   private static final String HELD_BYTES = "TRAINYARD_WORKER_HELD_BYTES";
 
   private final LocalClusterConfig config;
@@ -52,22 +53,38 @@ final class NodeLaunchConfig {
   }
 
   List<String> command(Service node) throws IOException {
-    Path logs = config.folder().logs();
-    Path natives =
-        new MathsLibraryFolder(config.installation(), config.home().mathsLibrary()).folder();
-    JavaCommandLine line = new JavaCommandLine(config.folder().scratch(node), logs);
-    if (node.kind() == ServiceKind.WORKER) {
-      line.add(tuning.workerFlags(natives, ThreadLimit.of(inherited)));
-    } else {
-      line.withGuardedPorts().add(tuning.masterFlags(natives));
-    }
-    line.add(config.archives().flags(kind(node), node.number() == 1));
-    return line.run(
-        config.installation().classPath(Program.NODE), MAIN, "--role", node.kind().label());
+    return jvm(node)
+        .add(config.archives().flags(kind(node), node.number() == 1))
+        .run(config.installation().classPath(Program.NODE), MAIN, "--role", node.kind().label());
   }
 
-  private static JvmKind kind(Service node) {
-    return node.kind() == ServiceKind.WORKER ? JvmKind.WORKER : JvmKind.MASTER;
+  /** The program that copies the data between this cluster and the embedded mode. */
+  List<String> moveCommand(Service master, boolean toEmbedded) throws IOException {
+    return jvm(master)
+        .add(config.archives().flags(JvmKind.MASTER, false))
+        .run(
+            config.installation().classPath(Program.NODE),
+            MAIN,
+            "--move",
+            toEmbedded ? "to-embedded" : "to-cluster");
+  }
+
+  private JavaCommandLine jvm(Service node) throws IOException {
+    Path natives =
+        new MathsLibraryFolder(config.installation(), config.home().mathsLibrary()).folder();
+    JavaCommandLine line =
+        new JavaCommandLine(config.folder().scratch(node), config.folder().logs());
+    return node.kind() == ServiceKind.WORKER
+        ? line.add(tuning.workerFlags(natives, ThreadLimit.of(inherited)))
+        : line.withGuardedPorts().add(tuning.masterFlags(natives));
+  }
+
+  private JvmKind kind(Service node) {
+    boolean worker = node.kind() == ServiceKind.WORKER;
+    if (config.topology().isEmbedded()) {
+      return worker ? JvmKind.EMBEDDED_WORKER : JvmKind.EMBEDDED_MASTER;
+    }
+    return worker ? JvmKind.WORKER : JvmKind.MASTER;
   }
 
   Map<String, String> environment(Service node) throws IOException {
@@ -88,8 +105,32 @@ final class NodeLaunchConfig {
     }
     env.put("TRAINYARD_HTTP_HOST", node.host());
     env.put("TRAINYARD_HTTP_PORT", Integer.toString(endpoints.port(node)));
-    env.put("TRAINYARD_KAFKA_BOOTSTRAP", endpoints.kafkaBootstrap());
     env.put("TRAINYARD_KAFKA_CLUSTER_ID", config.folder().kafkaClusterId());
+    env.putAll(config.topology().isEmbedded() ? embeddedSettings(node) : serviceSettings());
+    env.put("TRAINYARD_MASTER_URLS", String.join(",", endpoints.addresses(ServiceKind.MASTER)));
+    env.put("TRAINYARD_TOKEN_FILE", config.home().tokenFile().toString());
+    env.put("TRAINYARD_HOME", config.home().folder().toString());
+    env.put("TRAINYARD_THREADS_FILE", config.home().folder().resolve("threads").toString());
+    if (node.kind() == ServiceKind.WORKER && inherited.getOrDefault(HELD_BYTES, "").isBlank()) {
+      env.put(HELD_BYTES, Long.toString(NodeJvmTuning.HELD_BYTES));
+    }
+    env.put("TRAINYARD_DATA_DIR", config.folder().data(node).toString());
+    return env;
+  }
+
+  private Map<String, String> embeddedSettings(Service node) {
+    Map<String, String> env = new HashMap<>();
+    env.put(EMBEDDED_DIR, config.folder().embeddedStore().toString());
+    if (node.kind() == ServiceKind.MASTER) {
+      env.put("TRAINYARD_DEMAND_FILE", config.folder().demandFile().toString());
+    }
+    return env;
+  }
+
+  private Map<String, String> serviceSettings() throws IOException {
+    ServiceEndpoints endpoints = config.endpoints();
+    Map<String, String> env = new HashMap<>();
+    env.put("TRAINYARD_KAFKA_BOOTSTRAP", endpoints.kafkaBootstrap());
     env.put("TRAINYARD_KAFKA_CONFIG_FILE", kafkaClientFile().toString());
     env.put("TRAINYARD_CASSANDRA_CONTACT_POINTS", endpoints.cassandraContactPoints());
     env.put("TRAINYARD_CASSANDRA_DATACENTER", endpoints.cassandraDatacenter());
@@ -100,14 +141,6 @@ final class NodeLaunchConfig {
     env.put("TRAINYARD_CASSANDRA_PASSWORD", login.password());
     env.put("TRAINYARD_REDIS_URI", login.in(endpoints.redisUri()));
     env.put("TRAINYARD_REDIS_OWNER", "self");
-    env.put("TRAINYARD_MASTER_URLS", String.join(",", endpoints.addresses(ServiceKind.MASTER)));
-    env.put("TRAINYARD_TOKEN_FILE", config.home().tokenFile().toString());
-    env.put("TRAINYARD_HOME", config.home().folder().toString());
-    env.put("TRAINYARD_THREADS_FILE", config.home().folder().resolve("threads").toString());
-    if (node.kind() == ServiceKind.WORKER && inherited.getOrDefault(HELD_BYTES, "").isBlank()) {
-      env.put(HELD_BYTES, Long.toString(NodeJvmTuning.HELD_BYTES));
-    }
-    env.put("TRAINYARD_DATA_DIR", config.folder().data(node).toString());
     return env;
   }
 

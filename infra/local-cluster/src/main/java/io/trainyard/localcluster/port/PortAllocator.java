@@ -99,7 +99,10 @@ public final class PortAllocator {
   public int allocateAdditional(Service service, ServiceEndpoints others) {
     allocated.addAll(others.clientPorts().values());
     allocated.addAll(others.internalPorts().values());
-    return allocateFree(service.host(), defaultPort(service), Set.of());
+    return request
+        .explicitFor(service)
+        .filter(port -> !allocated.contains(port) && reservations.reserve(service.host(), port))
+        .orElseGet(() -> allocateFree(service.host(), defaultPort(service), Set.of()));
   }
 
   private Map<Service, Integer> internalPorts(List<Service> services, Set<Integer> wishes) {

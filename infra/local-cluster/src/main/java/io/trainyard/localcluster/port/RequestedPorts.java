@@ -2,6 +2,7 @@ package io.trainyard.localcluster.port;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceKind;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,15 @@ public record RequestedPorts(Map<String, Integer> explicit, boolean preferDefaul
       port = explicit.get(service.kind().label());
     }
     return Optional.ofNullable(port);
+  }
+
+  /** Leaves out the ports of these kinds, so that one setting serves both modes. */
+  public RequestedPorts without(ServiceKind... kinds) {
+    Map<String, Integer> rest = new LinkedHashMap<>(explicit);
+    for (ServiceKind kind : kinds) {
+      rest.keySet().removeIf(name -> name.matches(kind.label() + "(-\\d+)?"));
+    }
+    return new RequestedPorts(rest, preferDefaults);
   }
 
   /** The text that {@link #parse} reads. */

@@ -19,14 +19,11 @@ public final class ChildProcess implements ServiceProcess {
   public static ChildProcess start(LaunchSpec launchSpec) throws IOException {
     ServiceLogFile log = new ServiceLogFile(launchSpec.log());
     log.rotateIfLarge();
-    ProcessBuilder builder =
-        new ProcessBuilder(launchSpec.command())
-            .directory(launchSpec.folder().toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(launchSpec.log().toFile()));
-    builder.environment().keySet().removeAll(launchSpec.removedVariables());
-    builder.environment().putAll(launchSpec.environment());
-    Process process = builder.start();
+    Process process =
+        launchSpec
+            .builder()
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(launchSpec.log().toFile()))
+            .start();
     var unused = process.onExit().thenAccept(ChildProcess::closeInput);
     return new ChildProcess(process);
   }

@@ -30,4 +30,13 @@ public record LaunchSpec(
     environment = Map.copyOf(environment);
     removedVariables = Set.copyOf(removedVariables);
   }
+
+  /** Standard error goes where standard output goes, which the caller decides. */
+  public ProcessBuilder builder() {
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    builder.environment().keySet().removeAll(removedVariables);
+    builder.environment().putAll(environment);
+    return builder;
+  }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ final class SupervisedService {
   private static final Duration INTERVAL_WHILE_STARTING = Duration.ofMillis(100);
   private static final Duration INTERVAL_WHILE_UP = Duration.ofSeconds(5);
   private static final int FAILED_CHECKS_UNTIL_SILENT = 3;
+
+  /** One to two minutes, for a process that computes but does not answer. */
+  private static final int FAILED_CHECKS_UNTIL_FROZEN = 12;
 
   private final LaunchSpec launchSpec;
   private final ServiceProcess.Starter starter;
@@ -39,6 +43,9 @@ final class SupervisedService {
   private long lastPid;
   private HangDetector hangDetector = new HangDetector(Instant.EPOCH);
   private boolean hung;
+  private boolean frozen;
+  private Optional<Duration> cpuAtFailedCheck = Optional.empty();
+  private boolean standsStill;
 
   SupervisedService(
       LaunchSpec launchSpec,
@@ -136,10 +143,24 @@ final class SupervisedService {
     hangDetector = new HangDetector(clock.instant());
   }
 
+  /**
+   * For the embedded mode, where a frozen node can hold the lock of the database. It counts checks,
+   * not time, so that the sleep of the computer kills nothing. {@link #tick} restarts the service.
+   */
+  void killIfFrozen() {
+    if (state instanceof Silent silent
+        && !frozen
+        && (standsStill || failedChecks >= FAILED_CHECKS_UNTIL_FROZEN)) {
+      frozen = true;
+      silent.child().kill();
+    }
+  }
+
   private void startNow() {
     poller.reset();
     failedChecks = 0;
     hung = false;
+    frozen = false;
     hangDetector = new HangDetector(clock.instant());
     try {
       ServiceProcess process = starter.start(launchSpec);
@@ -170,6 +191,11 @@ final class SupervisedService {
 
   private void markNotReady(ServiceState.Running running) {
     failedChecks++;
+    if (!(running instanceof Starting)) {
+      Optional<Duration> cpu = running.child().cpuTime();
+      standsStill = cpu.isPresent() && cpu.equals(cpuAtFailedCheck);
+      cpuAtFailedCheck = cpu;
+    }
     if (running instanceof Up && failedChecks >= FAILED_CHECKS_UNTIL_SILENT) {
       state = new Silent(running.child(), clock.instant());
     } else if (running instanceof Starting && service().kind().isNode() && !hung) {
@@ -193,7 +219,7 @@ final class SupervisedService {
     scheduleRestart(
         hung
             ? "hung for " + HangDetector.TIMEOUT.toSeconds() + " seconds while it started"
-            : "ended with exit code " + process.exitCode(),
+            : frozen ? "did not answer any more" : "ended with exit code " + process.exitCode(),
         hung ? null : process.exitCode(),
         served);
   }

@@ -33,6 +33,7 @@ final class Supervisor {
   private final Map<String, String> addresses = new HashMap<>();
   private final Clock clock;
   private final StartTimeout startTimeout;
+  private final boolean embedded;
   private LocalClusterPhase phase = LocalClusterPhase.STARTING;
   private Optional<StartFailure> failure = Optional.empty();
 
@@ -44,6 +45,7 @@ final class Supervisor {
     this.services = new ArrayList<>(services);
     this.clock = clock;
     this.startTimeout = startTimeout;
+    this.embedded = endpoints.isEmbedded();
     services.forEach(service -> rememberAddress(service, endpoints));
   }
 
@@ -120,6 +122,9 @@ final class Supervisor {
   void tick() {
     excuseWorkersWhileAMasterStarts();
     services.forEach(SupervisedService::tick);
+    if (embedded) {
+      services.forEach(SupervisedService::killIfFrozen);
+    }
     services.removeIf(SupervisedService::reportIfRetired);
     switch (phase) {
       case STARTING -> checkStart();
@@ -152,7 +157,7 @@ final class Supervisor {
   private void checkStart() {
     Optional<StartFailure> found =
         services.stream()
-            .filter(Supervisor::isNeeded)
+            .filter(this::isNeeded)
             .flatMap(service -> failureOf(service).stream())
             .findFirst();
     if (found.isPresent()) {
@@ -162,14 +167,11 @@ final class Supervisor {
       return;
     }
     boolean dataServes =
-        services.stream()
-            .filter(s -> !isNode(s))
-            .filter(Supervisor::isNeeded)
-            .allMatch(Supervisor::isUp);
+        services.stream().filter(s -> !isNode(s)).filter(this::isNeeded).allMatch(Supervisor::isUp);
     if (dataServes) {
       services.stream().filter(s -> s.state() instanceof Waiting).forEach(SupervisedService::start);
     }
-    if (services.stream().filter(Supervisor::isNeeded).allMatch(Supervisor::isUp)) {
+    if (services.stream().filter(this::isNeeded).allMatch(Supervisor::isUp)) {
       phase = LocalClusterPhase.READY;
     }
   }
@@ -223,9 +225,9 @@ final class Supervisor {
         state instanceof Restarting restarting ? restarting.exitCode() : null);
   }
 
-  /** A cluster also works without other computers. */
-  private static boolean isNeeded(SupervisedService service) {
-    return service.service().kind() != ServiceKind.GATEWAY;
+  /** A cluster also works without other computers, and the embedded mode without a worker. */
+  private boolean isNeeded(SupervisedService service) {
+    return service.service().kind() != (embedded ? ServiceKind.WORKER : ServiceKind.GATEWAY);
   }
 
   private static boolean isNode(SupervisedService service) {

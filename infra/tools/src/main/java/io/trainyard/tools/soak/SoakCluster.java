@@ -13,6 +13,7 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.ClusterFile;
+import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
@@ -70,7 +71,7 @@ final class SoakCluster implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(cluster.hook);
     try {
       LocalClusterStatus ready =
-          new LocalClusterStartup(cluster.console, cluster.supervisorClient)
+          new LocalClusterStartup(cluster.console)
               .awaitReady(
                   new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()),
                   retention(cluster.dataFolder()));
@@ -112,7 +113,7 @@ final class SoakCluster implements AutoCloseable {
 
   /** A client that uses any node that answers. */
   TrainyardClient client() {
-    return new LocalClusterAccess(console).client();
+    return new LocalClusterAccess(console, ClusterKind.BOX).client();
   }
 
   /** A client that uses the master only. */

@@ -1,0 +1,56 @@
+package io.trainyard.localcluster;
+
+import io.trainyard.localcluster.launch.LocalClusterConfig;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops the worker of the embedded mode as {@link WorkerDemand} says. Its thread ends
+ * with the process.
+ */
+public final class OnDemandWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(OnDemandWorker.class);
+  private static final int INTERVAL_MILLIS = 200;
+
+  private OnDemandWorker() {}
+
+  /**
+   * Does nothing for a cluster.
+   *
+   * @param atOnce whether the worker starts beside the master, because work is about to come
+   */
+  public static void startFor(LocalCluster cluster, boolean atOnce) throws IOException {
+    LocalClusterConfig config = cluster.workers().config();
+    if (!config.topology().isEmbedded()) {
+      return;
+    }
+    if (atOnce) {
+      cluster.workers().addOnDemand();
+    }
+    WorkerDemand demand = new WorkerDemand(config.folder().demandFile(), Clock.systemUTC(), atOnce);
+    var unused =
+        Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "on-demand-worker"))
+            .scheduleWithFixedDelay(
+                () -> tick(cluster, demand), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private static void tick(LocalCluster cluster, WorkerDemand demand) {
+    if (!cluster.supervisor().snapshot().phase().isAlive()) {
+      return;
+    }
+    try {
+      switch (demand.next()) {
+        case START -> cluster.workers().addOnDemand();
+        case STOP -> cluster.workers().removeOnDemand();
+        case KEEP -> {}
+      }
+    } catch (IOException | RuntimeException e) {
+      // An uncaught exception would cancel all later ticks.
+      LOG.atWarn().addKeyValue("why", e.toString()).log("the worker stays as it is");
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.trainyard.localcluster.control;
+
+import io.trainyard.localcluster.HomeLock;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.SystemRequirements;
+import io.trainyard.localcluster.install.Installation;
+import io.trainyard.localcluster.install.RedisBinary;
+import io.trainyard.localcluster.mode.StartPlan;
+import io.trainyard.localcluster.process.ServiceLogFile;
+import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Brings a home into the wanted mode, for commands and the window: uses the supervisor that runs,
+ * or launches one, and stops one of the other mode first. Callers that start at once take turns.
+ * Blocking; for one use.
+ */
+public final class LocalStart {
+  private static final Duration STATUS_INTERVAL = Duration.ofSeconds(1);
+
+  /** Another caller may have to download Java. */
+  private static final Duration LONGEST_TURN = Duration.ofMinutes(30);
+
+  private static final int EXCERPT_LINES = 12;
+
+  private final SupervisorOptions wanted;
+  private final Map<String, String> environment;
+  private final Listener listener;
+  private final SupervisorClient supervisor;
+
+  /** Called on the caller's thread. */
+  public interface Listener {
+    /** Only if a cluster must run and this computer lacks the Java for Cassandra. */
+    default void downloadingJava(long bytes, long of) {}
+
+    /** All checks have passed, and the other mode stops now. */
+    default void stopping(LocalClusterStatus other) {}
+
+    default void launching(StartPlan plan) {}
+
+    /**
+     * At each change and each second until it is ready.
+     *
+     * @throws InterruptedException ends the wait; the start continues
+     */
+    void status(LocalClusterStatus now) throws InterruptedException;
+  }
+
+  /**
+   * @param environment the variables of the user
+   */
+  public LocalStart(SupervisorOptions wanted, Map<String, String> environment, Listener listener) {
+    this.wanted = wanted;
+    this.environment = environment;
+    this.listener = listener;
+    this.supervisor = new SupervisorClient(wanted.home());
+  }
+
+  /**
+   * Returns once the wanted mode is ready, at once if it already was. The embedded mode is ready
+   * with its master.
+   *
+   * @param defaults for the environment of a supervisor that this call launches
+   * @throws LocalClusterException if the start is refused, which has stopped nothing
+   * @throws StartFailedException if it failed
+   */
+  public LocalClusterStatus awaitReady(Map<String, String> defaults)
+      throws IOException, InterruptedException {
+    Optional<LocalClusterStatus> now = supervisor.status().filter(wanted::accepts);
+    if (now.isPresent() && now.get().phase() == LocalClusterPhase.READY) {
+      return now.get();
+    }
+    inTurn(() -> launchIfNeeded(defaults));
+    return follow();
+  }
+
+  private interface Turn {
+    void take() throws IOException, InterruptedException;
+  }
+
+  private void inTurn(Turn turn) throws IOException, InterruptedException {
+    // A file lock does not separate the threads of one process.
+    synchronized (LocalStart.class) {
+      HomeLock lock = HomeLock.acquire(wanted.home().launchLock(), LONGEST_TURN);
+      try (lock) {
+        turn.take();
+      }
+    }
+  }
+
+  private void launchIfNeeded(Map<String, String> defaults)
+      throws IOException, InterruptedException {
+    Optional<LocalClusterStatus> running = supervisor.status().filter(now -> now.phase().isAlive());
+    if (running.filter(wanted::accepts).isPresent()) {
+      return;
+    }
+    if (running.isEmpty()) {
+      // One that has failed or is stopping may still change the folders.
+      new LocalClusterShutdown(supervisor).shutDown();
+    }
+    StartPlan plan = wanted.plan();
+    plan.check();
+    SystemRequirements.prepare(plan.services(), environment, listener::downloadingJava);
+    if (running.isPresent()) {
+      checkRedis(plan);
+      listener.stopping(running.get());
+      new LocalClusterShutdown(supervisor).shutDown();
+    }
+    listener.launching(wanted.plan());
+    new SupervisorLauncher(wanted).start(defaults);
+  }
+
+  private void checkRedis(StartPlan plan) {
+    if (plan.services().isCluster()) {
+      Path unpacked = wanted.home().folder().resolve("bin");
+      var unused =
+          new RedisBinary(environment.getOrDefault("PATH", ""), Installation.find(), unpacked)
+              .find();
+    }
+  }
+
+  private LocalClusterStatus follow() throws IOException, InterruptedException {
+    StatusWatch watch = supervisor.watch();
+    while (true) {
+      Optional<LocalClusterStatus> next = watch.next(STATUS_INTERVAL);
+      LocalClusterStatus now = next.isPresent() ? next.get() : successor();
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (!wanted.accepts(now)) {
+        throw new LocalClusterException(
+            "Another command has changed the mode meanwhile; see `trainyard status`.");
+      }
+      listener.status(now);
+      if (now.phase() == LocalClusterPhase.READY) {
+        return now;
+      }
+      if (now.phase() == LocalClusterPhase.FAILED) {
+        new LocalClusterShutdown(supervisor).requestShutdown();
+        throw new StartFailedException(String.valueOf(now.failure()), now.excerpt());
+      }
+    }
+  }
+
+  /** The supervisor has ended. A caller that changes the mode launches the next in its turn. */
+  private LocalClusterStatus successor() throws IOException, InterruptedException {
+    inTurn(() -> {});
+    Optional<LocalClusterStatus> next = supervisor.status();
+    if (next.isPresent()) {
+      return next.get();
+    }
+    ServiceLogFile log = new ServiceLogFile(wanted.home().supervisorLog());
+    throw new StartFailedException(
+        "The supervisor ended before the local cluster was ready; see " + log.path() + ".",
+        log.excerpt(EXCERPT_LINES));
+  }
+}

@@ -1,0 +1,112 @@
+package io.trainyard.localcluster.mode;
+
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The one rule for what starts in a home while nothing runs there, and for when data moves. Reads
+ * the folders at each call and changes nothing.
+ *
+ * @param onNetworkDrive is asked only if it matters
+ */
+public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
+  public static HomeMode of(TrainyardHome home) {
+    return new HomeMode(home, () -> NetworkDrive.holds(home.folder()));
+  }
+
+  /** What the home has: a joined cluster, else the first topology with data, else the embedded. */
+  public Topology topology() {
+    if (isJoined()) {
+      return Topology.joined(Topology.standard().workers());
+    }
+    return withData().stream()
+        .findFirst()
+        .orElseGet(() -> onNetworkDrive.getAsBoolean() ? Topology.standard() : Topology.embedded());
+  }
+
+  /** Whether a command that only reads, or a window, starts it: it is quick, and has data. */
+  public boolean startsForReading() {
+    return !isJoined() && hasData(Topology.embedded());
+  }
+
+  public boolean hasData(Topology topology) {
+    return withData().stream().anyMatch(one -> one.name().equals(topology.name()));
+  }
+
+  /** A move that is committed counts as complete. */
+  private List<Topology> withData() {
+    Optional<MoveCommit> move = MoveCommit.pending(home);
+    return Topology.withOwnData().stream()
+        .filter(one -> move.isEmpty() || !move.get().from().equals(one.name()))
+        .filter(
+            one ->
+                LocalClusterFolder.of(home, one).hasData()
+                    || move.filter(known -> known.to().equals(one.name())).isPresent())
+        .toList();
+  }
+
+  private boolean isJoined() {
+    return Files.exists(home.joinedClusterFile());
+  }
+
+  /** The start of what the home has, which moves nothing. */
+  public StartPlan plan() {
+    Topology topology = topology();
+    return topology.isCluster() && withData().isEmpty()
+        ? new StartPlan(
+            this,
+            topology,
+            null,
+            List.of(networkDriveSentence() + " A local cluster runs instead."))
+        : plan(topology);
+  }
+
+  /** The start of this topology. If it has no data, that of the other mode moves into it. */
+  public StartPlan plan(Topology wanted) {
+    if (wanted.isJoined()) {
+      return new StartPlan(this, wanted, null, List.of());
+    }
+    List<Topology> others = new ArrayList<>(withData());
+    boolean hasData = others.removeIf(one -> one.name().equals(wanted.name()));
+    Optional<Topology> source =
+        others.stream()
+            .filter(one -> !hasData && wanted.masters() > 0)
+            .filter(one -> one.isEmbedded() != wanted.isEmbedded())
+            .findFirst();
+    source.ifPresent(others::remove);
+    return new StartPlan(
+        this,
+        wanted,
+        source.orElse(null),
+        others.stream().map(other -> note(wanted, other)).toList());
+  }
+
+  String networkDriveSentence() {
+    return home.folder() + " is on a network drive, where the embedded mode cannot keep data.";
+  }
+
+  private static String note(Topology wanted, Topology other) {
+    return ("This home also has data of %s, which %s does not show. `%s` opens that data, and `%s`"
+            + " this.")
+        .formatted(
+            other.description(),
+            wanted.description(),
+            command(other, wanted),
+            command(wanted, other));
+  }
+
+  /** One local cluster does not replace another by itself. */
+  private static String command(Topology wanted, Topology running) {
+    if (wanted.isEmbedded()) {
+      return "trainyard --cluster embedded up";
+    }
+    return (running.isEmbedded() ? "" : "trainyard down; ")
+        + (wanted.name().equals(Topology.full().name()) ? "trainyard up --full" : "trainyard up");
+  }
+}

@@ -1,0 +1,116 @@
+package io.trainyard.localcluster.mode;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.data.FileTree;
+import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The record that a move is complete. Before it is on the disk, the source is the home's data;
+ * afterwards the copy is, and the next start does the steps that a crash has left. Whoever changes
+ * folders here holds the home's lock.
+ *
+ * @param from the name of the source's topology
+ * @param to the name of the target's topology
+ */
+public record MoveCommit(String from, String to) {
+  /** One change on the disk. It may be repeated. */
+  interface Step {
+    void run() throws IOException;
+  }
+
+  /** Makes the copy in {@link LocalClusterFolder#ofMove} the data, and deletes the source. */
+  public void commit(TrainyardHome home) throws IOException {
+    run(steps(home));
+  }
+
+  List<Step> steps(TrainyardHome home) {
+    List<Step> steps = new ArrayList<>();
+    steps.add(() -> FileTree.sync(LocalClusterFolder.ofMove(home).root()));
+    steps.add(() -> PrivateFile.write(file(home), Json.text(this) + "\n"));
+    steps.addAll(afterRecord(home));
+    return steps;
+  }
+
+  private List<Step> afterRecord(TrainyardHome home) {
+    LocalClusterFolder copy = LocalClusterFolder.ofMove(home);
+    Step syncNames = () -> FileTree.syncNames(home.folder());
+    return List.of(
+        syncNames,
+        () -> {
+          if (copy.hasData()) {
+            // It has no data, but may have the logs of a failed start.
+            FileTree.delete(home.localClusterFolder(to));
+          }
+        },
+        () -> renameIfThere(copy.root(), home.localClusterFolder(to)),
+        syncNames,
+        () -> renameIfThere(home.localClusterFolder(from), trash(home)),
+        syncNames,
+        () -> Files.delete(file(home)),
+        syncNames,
+        () -> FileTree.delete(trash(home)));
+  }
+
+  /** Completes a committed move, and deletes what any other move has left. */
+  public static void recover(TrainyardHome home) throws IOException {
+    Optional<MoveCommit> pending = pending(home);
+    if (pending.isPresent()) {
+      run(pending.get().afterRecord(home));
+    }
+    if (Files.deleteIfExists(file(home))) {
+      FileTree.syncNames(home.folder());
+    }
+    FileTree.delete(LocalClusterFolder.ofMove(home).root());
+    FileTree.delete(trash(home));
+  }
+
+  /**
+   * The move that is committed but not complete. It needs exactly one copy: an earlier version,
+   * which knows no moves, may have purged it, or have started a cluster in its place.
+   */
+  public static Optional<MoveCommit> pending(TrainyardHome home) {
+    try {
+      return Optional.of(Json.read(Files.readAllBytes(file(home)), MoveCommit.class))
+          .filter(
+              move ->
+                  LocalClusterFolder.ofMove(home).hasData()
+                      != new LocalClusterFolder(home.localClusterFolder(move.to)).hasData());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "The file " + file(home) + " cannot be read: " + e.getMessage() + ".", e);
+    }
+  }
+
+  private static void run(List<Step> steps) throws IOException {
+    for (Step step : steps) {
+      step.run();
+    }
+  }
+
+  private static void renameIfThere(Path folder, Path name) throws IOException {
+    if (Files.exists(folder)) {
+      Files.move(folder, name, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private static Path file(TrainyardHome home) {
+    return home.folder().resolve("move.json");
+  }
+
+  private static Path trash(TrainyardHome home) {
+    return home.localClusterFolder("moved");
+  }
+}

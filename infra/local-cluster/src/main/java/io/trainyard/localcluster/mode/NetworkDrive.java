@@ -1,0 +1,37 @@
+package io.trainyard.localcluster.mode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Recognises drives on which processes cannot share the write-ahead log of SQLite. */
+public final class NetworkDrive {
+  private static final Logger LOG = LoggerFactory.getLogger(NetworkDrive.class);
+
+  /** As Linux and macOS name them; 9p and drvfs are the drives of Windows in WSL. */
+  private static final Pattern TYPES =
+      Pattern.compile(
+          "nfs\\d?|cifs|smb\\w*|afpfs|afs|ncpfs|webdav|davfs|9p|drvfs|vboxsf|ceph|glusterfs|lustre"
+              + "|gpfs|beegfs|(fuse\\.)?(sshfs|rclone|s3fs|gcsfuse|gvfsd-fuse|glusterfs|ceph-fuse)");
+
+  private NetworkDrive() {}
+
+  /** False if the system does not tell, as after a chroot. */
+  public static boolean holds(Path folder) {
+    try {
+      Path real = folder.toRealPath();
+      return isRemote(real.toString(), Files.getFileStore(real).type());
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("the file system of the home is unknown");
+      return false;
+    }
+  }
+
+  static boolean isRemote(String path, String fileSystem) {
+    return path.startsWith("\\\\") || TYPES.matcher(fileSystem.toLowerCase(Locale.ROOT)).matches();
+  }
+}
